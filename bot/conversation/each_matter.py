@@ -26,6 +26,7 @@ from bot.language.context.verdicts import Verdict
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.mood import forwarded
 from bot.language.marking.problem_cues import ProblemCue
@@ -48,6 +49,10 @@ def each_matter(message: Message, whole: Understanding, work: Work) -> tuple[Par
     if has_gist(whole) and len(whole.readings) == 1 and message.says(Cue.WHAT_HE_ASKED):
         return ()  # 不是学时，我问的是志愿服务
     if [one.intent for one in whole.readings] == [Intent.LEAVE] and message.says(Cue.HAD_LEAVE_BEFORE):
+        return ()
+    if [one.intent for one in whole.readings] == [Intent.LOG_TALK] and message.says(
+        DeedCue.WHAT_THE_TALK_WAS_OF
+    ):
         return ()
     if whole.asked is None and whole.readings[1:] and all("present" in one.slots for one in whole.readings):
         return ()  # several meetings that were held, each with who came

@@ -16,6 +16,7 @@ from bot.language.context.after_an_answer import wants_to_hear_of_it
 from bot.language.context.to_that_meeting import (
     is_one_more,
     its_topic,
+    of_a_theme_day,
     says_what_to_study,
     to_be_held,
     to_be_studied,
@@ -65,6 +66,25 @@ def with_its_topic(message: Message, said: Said, work: Work) -> Understanding | 
         return None
     return Understanding(
         (reading(Intent.PLAN_MEETING, event=Event.FRIDAY_STUDY.value, date=day, topic=topic),)
+    )
+
+
+def as_a_theme_day(message: Message, alone: Understanding, said: Said, _work: Work) -> Understanding | None:
+    """None where it has been read as a plan with what is done, or where."""
+    topic = of_a_theme_day(said) if message.sender.offices and said.event_code() == Event.THEME_DAY else ""
+    day, time = said.glance(Tense.FUTURE) if topic else None, said.time()
+    if day is None or day <= message.today:
+        return None
+    if alone.asked is None and any(
+        one.intent is Intent.PLAN_MEETING and {"topic", "place"} & set(one.slots) for one in alone.readings
+    ):
+        return None
+    return Understanding(
+        (
+            reading(
+                Intent.PLAN_MEETING, event=Event.THEME_DAY.value, date=day, time=time and time.at, topic=topic
+            ),
+        )
     )
 
 

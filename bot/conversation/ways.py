@@ -83,7 +83,7 @@ from bot.conversation.study_to_come import with_its_chair, with_something_else
 from bot.conversation.talk_to_come import only_arranged
 from bot.conversation.those_absent import not_absent_after_all
 from bot.conversation.those_shown import of_those_shown
-from bot.conversation.to_that_meeting import once_it_is_settled, settles_it, with_its_topic
+from bot.conversation.to_that_meeting import as_a_theme_day, once_it_is_settled, settles_it, with_its_topic
 from bot.conversation.todays_meeting import (
     as_he_was_asked_to,
     as_they_signed_in,
@@ -120,6 +120,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     _however_read(asks_for_leave),
     only_arranged,
     _however_read(settles_it),
+    as_a_theme_day,
     _however_read(with_its_topic),
     _however_read(once_it_is_settled),
     his_plans.as_planned,

@@ -2,7 +2,7 @@
 
 import re
 
-from bot.language.marking.as_words import is_a_subject
+from bot.language.marking.agenda import is_a_subject
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
@@ -89,3 +89,18 @@ def to_be_studied(said: Said) -> str:
         and not re.search("[，。：； ]|主题|内容|^[学讲]", topic)
     )
     return topic.strip("《》") * (is_one and not said.known() and said.time() is None)
+
+
+_IS_DONE_AT_IT = "(?:[去到][^，。]{2,8})?(?:慰问|走访|参观|旁听|观看|重温|开展|组织|送法|普法|报到|过政治生日|祭扫|瞻仰|义务|植树|捐)[^，。 ]{0,14}"
+_A_THEME_DAY = phrase(
+    f"主题党日(?:活动)?，?(?P<after>{_IS_DONE_AT_IT})。?|(?:我们|支部|打算|计划|准备)*(?P<before>{_IS_DONE_AT_IT})，(?:作为|算)主题党日。?"
+)
+_IS_MORE_THAN_THAT = phrase("[我你吗么呢不没谁哪啥几了]|假|取消|改|推迟|通知|提醒|照片|材料|方案")
+
+
+def of_a_theme_day(said: Said) -> str:
+    """25号主题党日慰问困难党员: what is to be done at it."""
+    words = said.marks.plain(re.sub(f"(?:{DAY}|{PART}|{TIME})+", "", said.text, count=1))
+    found = _A_THEME_DAY.fullmatch(words) if said.names_a_day() and not said.known() else None
+    topic = (found["after"] or found["before"]) if found else ""
+    return topic * (not _IS_MORE_THAN_THAT.search(topic) and _is_ahead(said))

@@ -102,9 +102,28 @@ def its_own_words(words: str) -> str:
     return "，".join(kept).replace("？，", "？").rstrip("？")
 
 
+_BY_ITS_LABEL = phrase("^问题([0-9]{1,3})(?=已|申请|整改|改好|退回)")
+_ITS_WORDS_FIRST = phrase(
+    "(?P<words>(?![^，]*(?:[这那][个条项]|[也都我你您]|支部|问题|假|谈|通过|销号|可以|同意|退|延|收到|[改弄办][好完]|完成|报告|好，))[^，。；？ 0-9号]{5,24})，"
+    "(?P<step>[0-9]{1,3}号(?:改好了|已整改|整改完[成了]+|申请延期[^，。]{2,8}|退回))。?"
+)
+_ITS_NO_LAST = phrase(
+    "(?P<which>[0-9]{1,3}号)的?(?P<words>(?!.*(?:延|异议|通过))[^，。；？ 号]*[不没未缺太仍依][^，。；？ 号]{1,12})，(?:退回|打回)(?P<more>重[新做报][^，。]{0,4})?。?"
+)
+
+
+def _step_first(words: str) -> str:
+    """换了新的展板，2号改好了; 5号照片看不清，退回"""
+    if found := _ITS_WORDS_FIRST.fullmatch(words):
+        return f"{found['step']}，{found['words']}"
+    if found := _ITS_NO_LAST.fullmatch(words):
+        return "，".join(filter(None, (f"{found['which']}退回", found["words"], found["more"])))
+    return _BY_ITS_LABEL.sub(r"\1号", words) if words.count("问题") == 1 else words
+
+
 def at_its_head(words: str) -> WithAStep | None:
     """None unless the message begins with a number, and turns to nothing else."""
-    found = _AT_ITS_HEAD.fullmatch(words) if len(words) <= LONGEST else None
+    found = _AT_ITS_HEAD.fullmatch(_step_first(words)) if len(words) <= LONGEST else None
     if found is None or _TURNS_AWAY.search(f"{found['first']}{found['rest']}"):
         return None
     others = tuple(_CLAUSE.findall(found["rest"].lstrip("： ")))

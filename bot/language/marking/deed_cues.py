@@ -22,3 +22,4 @@ class DeedCue(Shade):
     THE_OTHERS_AS_THEY_WERE = "(?:小时|钟头)[，。 ](?!其[他余它]的?不|[日时主地])[^，。]{2,4}不变"
     GAVE_THE_LECTURE = "主讲|讲[的课]|授课|领学"
     ONLY_ASKS_FOR_HIM = "^(?!.*(?:[批准]|同意)).*[帮替给][他她]请个?假。?$"
+    WHAT_THE_TALK_WAS_OF = "^[^。；号]{4,16}，(?:[谈聊]了|主要是|内容是)[^，。]{2,14}的事。?$"

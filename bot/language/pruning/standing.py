@@ -291,12 +291,17 @@ def _is_of_all(deed: Understanding, words: str) -> bool:
 _ALL = phrase("[^，。]{0,3}[都全]")
 
 
+_WHAT_IT_WAS_ABOUT = phrase("(?:内容|主要|主题)[是为：]")
+
+
 def _of_the_others(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
     found = without_what_is_left_aside(said)
     if found is None:
         return None
     words, aside = found
     anew = read(words)
+    if _intents(as_said) == {Intent.LOG_TALK} and any(_WHAT_IT_WAS_ABOUT.search(one) for one in aside):
+        return None
     if _intents(anew) <= _ONES_OWN and (whose := still_of_them(said, aside)):
         return replace(read(whose + words), stands=whose + words, turned=True)
     if _is_of_all(anew, words) and len(aside) == 1 and (excepted := one_by_name(said, aside[0])):

@@ -10,7 +10,9 @@ from bot.language.phrase import phrase
 from bot.language.slots.findings import NOT_GRAVE
 from bot.language.slots.terms import only_a_term, term_of
 
-GRADE = f"(?:{NOT_GRAVE}|算不上大毛病|较为?严重|比较严?重|较重|一般|严重|轻微|小问题)"
+GRADE = (
+    f"(?:{NOT_GRAVE}|算不上大毛病|较为?严重|比较严?重|较重|一般(?!性表)|严重(?!雷同|违[纪法]案)|轻微|小问题)"
+)
 WHEN = f"(?:{PERIOD}?{DAY}|{LENGTH}|{PERIOD})"
 BY_THEN = f"{PART}?(?:下班)?(?:[之以]?[前内])"
 DEFECT = phrase(
