@@ -29,14 +29,16 @@ def second_tries(message: Message, goes_on: AnswersAlone, work: Work) -> Iterato
     said = _marked(message, message.text)
     may_be_a_deed, may_be_a_remark = in_view.may_be_a_deed(said.words), remarks.may_be_one(said)
     shown = last_understood(message, work) if may_be_a_deed or may_be_a_remark else ""
+    deeds = [records.a_notice(said)]
     if (
         may_be_a_deed
         and (view := _in_view(message, shown, work))
         and not in_view.names_its_own_matter(said, view)
     ):
-        for deed in (*sessions.whole_deeds(said, view), *records.whole_deeds(said, view)):
-            answer = partial(goes_on, deed.words, is_pieced=True)
-            yield SecondTry(partial(_has_missed, deed), answer, partial(_is_that_deed, message, deed))
+        deeds += [*sessions.whole_deeds(said, view), *records.whole_deeds(said, view)]
+    for deed in filter(None, deeds):
+        answer = partial(goes_on, deed.words, is_pieced=True)
+        yield SecondTry(partial(_has_missed, deed), answer, partial(_is_that_deed, message, deed))
     if may_be_a_remark and shown:
         yield SecondTry(_is_at_a_loss, partial(_noted, message, work), lambda _noted: True)
 

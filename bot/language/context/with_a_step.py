@@ -103,8 +103,9 @@ def its_own_words(words: str) -> str:
 
 
 _BY_ITS_LABEL = phrase("^问题([0-9]{1,3})(?=已|申请|整改|改好|退回)")
+_A_BARE_NUMBER = phrase("[，、][0-9]{1,2}(?:申请|延|[也还已没改])")
 _ITS_WORDS_FIRST = phrase(
-    "(?P<words>(?![^，]*(?:[这那][个条项]|[也都我你您]|支部|问题|假|谈|通过|销号|可以|同意|退|延|收到|[改弄办][好完]|完成|报告|好，))[^，。；？ 0-9号]{5,24})，"
+    "(?P<words>(?![^，]*(?:[这那][个条项]|[也都我你您]|如果|要是|开了|支部|问题|假|谈|通过|销号|可以|同意|退|延|收到|[改弄办][好完]|完成|报告|好，))[^，。；？ 0-9号]{5,24})，"
     "(?P<step>[0-9]{1,3}号(?:改好了|已整改|整改完[成了]+|申请延期[^，。]{2,8}|退回))。?"
 )
 _ITS_NO_LAST = phrase(
@@ -118,7 +119,11 @@ def _step_first(words: str) -> str:
         return f"{found['step']}，{found['words']}"
     if found := _ITS_NO_LAST.fullmatch(words):
         return "，".join(filter(None, (f"{found['which']}退回", found["words"], found["more"])))
-    return _BY_ITS_LABEL.sub(r"\1号", words) if words.count("问题") == 1 else words
+    return (
+        _BY_ITS_LABEL.sub(r"\1号", words)
+        if words.count("问题") == 1 and not _A_BARE_NUMBER.search(words)
+        else words
+    )
 
 
 def at_its_head(words: str) -> WithAStep | None:

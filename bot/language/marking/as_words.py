@@ -35,7 +35,7 @@ _A_PLACE = (
 )
 _ITS_NUMBER = phrase(f"(?P<before>(?<![定排放改现])在|去|地点[是在：]?)(?P<words>{DAY})(?={_A_PLACE})")
 _AT_ANOTHER_MEETING = phrase(
-    f"(?P<before>{EVENT}.*{NAME}[去在要]?(?:开|参加|党校))(?P<words>{EVENT})(?=请假|没[来到]|未到|，)"
+    f"(?P<before>{EVENT}.*{NAME}[去在要]?(?:开|参加|党校))(?P<words>{EVENT})(?=请假|没[来到]|未到|，(?:{NAME}|其[他余]))"
 )
 """张明开审委会没来: it is his reason."""
 _WHERE_THEY_MAY_BE = (

@@ -68,13 +68,6 @@ _QUESTIONS = (
     _same(_of_the_organ, "未销号的?(?:问题)?", "各支部整改情况怎么样"),
     _same(may_rank, "数据看板|总览|概[览况]", "各支部情况怎么样"),
     _same(may_rank, "各支部会议统计", "今年全院三会一课一共开了多少次"),
-    # no questions, but as short
-    _same(
-        _an_officer,
-        "发个?通知[，：](?P<words>(?!给|.*(?:(?<!体)会(?!时)|[课组]|学习(?!笔记|资料)|党日|支委|书记|大家))[^，。]{4,16})",
-        r"通知大家：\g<words>",
-    ),
-    _same(_an_officer, "(?:通知|提醒)大家(?P<words>有事.{0,3}请假)", r"通知大家：\g<words>"),
     # problems and inspections
     _same(_an_officer, f"(?:我们的?)?整改{_HOW_FAR}", "我们的整改怎么样了"),
     _same(_of_the_organ, "整改的?(?:进展|进度|情况)+(?:怎么样|咋样|如何)了?", "各支部整改情况怎么样"),

@@ -134,3 +134,15 @@ def _its_file(said: Said, view: InView) -> Iterator[WholeDeed]:
     elif of.topic in _FILES and not of.who and said.first(PERIOD) is None:
         when = of.when * (not view.is_a_receipt and "年" in of.when)
         yield WholeDeed(f"导出{branch}{when}{_FILES[of.topic]}", (Intent.EXPORT,), branch or of.topic[:2])
+
+
+_TO_ALL = phrase(
+    "发个?通知[，：](?![给让叫催]|提醒|.*(?:(?<!体)会(?!时)|[课组发]|学习(?!笔记|资料)|党日|支委|书记|怎么|[吗？]))([^，。]{4,20})。?|(?:通知|提醒)大家(有事.{0,3}请假)。?"
+)
+
+
+def a_notice(said: Said) -> WholeDeed | None:
+    """发个通知，带笔记本: where no meeting is in view that it could go with, it is for the whole branch."""
+    found = _TO_ALL.fullmatch(said.words) if said.speaker.offices and not said.speaker.roles else None
+    words = found and (found[1] or found[2])
+    return WholeDeed(f"通知大家：{words}", (Intent.NOTIFY,), telling=words[-4:]) if words else None
