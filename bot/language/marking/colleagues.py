@@ -148,8 +148,8 @@ class Colleagues:
 
     def mark_known(self, text: str, marks: Marks) -> str:
         for alias, people in self._known.items():
-            if alias in text and f"{alias}员" not in text:  # 老党员
-                text = text.replace(alias, marks.put(MarkKind.NAME, NameSaid(alias, tuple(people)), alias))
+            if alias in text and len(around := re.split(f"{re.escape(alias)}(?!员)", text)) > 1:  # 老党员
+                text = marks.put(MarkKind.NAME, NameSaid(alias, tuple(people)), alias).join(around)
         for given, people in self._given.items():
             at = text.find(given)
             if (
