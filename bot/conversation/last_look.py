@@ -96,6 +96,8 @@ def _is_of_something_else(message: Message) -> bool:
             return True
         if "from" not in message.slots and said.has_a_framed_day():
             return True
+        if any(one.worked_out for one in said.values(DAY)):
+            return True
         if message.alone and only_wants_to_know(said.source):
             return True  # in a group, or beside a card
         if is_qualified(said, message.intent) or (message.alone and is_only_named(said, message.reading)):

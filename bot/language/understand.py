@@ -53,6 +53,7 @@ from bot.language.marking.numbers import mark_numbers
 from bot.language.marking.said import Said, reading
 from bot.language.marking.subjects import Subjects
 from bot.language.phrase import phrase
+from bot.language.plain_forms import in_plain_forms
 from bot.language.pruning.abridging import abridged, for_a_card
 from bot.language.pruning.day_by_day import day_by_day
 from bot.language.pruning.letter import its_body, without_formulas
@@ -355,7 +356,7 @@ class Reader:
         text = with_their_labels(self._people.mark_inexact(text, speaker, marks))
         text = with_topics_as_words(as_corrected(mark_numbers(text, marks), marks), marks)
         branch = self._roster.branch(speaker.branch)
-        return Said(
+        said = Said(
             text,
             marks,
             Mood.STATEMENT,
@@ -368,6 +369,7 @@ class Reader:
             source,
             marks.plain(text),
         )
+        return in_plain_forms(said)
 
 
 def _in_the_end(whole: Said, as_said: Understanding, read: Read) -> Understanding:

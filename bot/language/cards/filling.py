@@ -19,6 +19,7 @@ from bot.language.marking.items import as_days, as_items, numbered
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NUMBER, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.plain_forms.absence import end_told, put_together
 from bot.language.slots import activities, desk
 from bot.language.slots.changes import in_that_week
 from bot.language.slots.eves import eve
@@ -26,7 +27,7 @@ from bot.language.slots.fills import NAMES_ITEMS
 from bot.language.slots.findings import fault_instead, severity_of
 from bot.language.slots.gathering import gathering, with_gathering
 from bot.language.slots.inspection import of_all_branches
-from bot.language.slots.leave_days import when
+from bot.language.slots.leave_days import OPEN_END, when
 from bot.language.slots.near_it import day_it_was
 from bot.language.slots.pledging import new_step
 from bot.language.slots.restating import (
@@ -162,8 +163,12 @@ def _planned_for(said: Said, slots: Slots) -> Values:
 
 
 def _days_off(said: Said, slots: Slots) -> Values:
+    if "from" in slots and "to" not in slots and (last := end_told(said, date.fromisoformat(slots["from"]))):
+        return {"from": slots["from"], "to": str(last)}
     if stretch := new_end(said, slots):
         return stretch
+    if slots.keys().isdisjoint(("date", "from")) and OPEN_END not in (whole := put_together(said)).text:
+        said = whole
     study = slots.get("event") == Event.FRIDAY_STUDY
     days = {name: day.isoformat() for name, day in when(said, study).items() if day is not None}
     began, ends = slots.get("from") or slots.get("date"), days.get("to") or days.get("date")

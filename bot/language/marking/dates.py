@@ -92,7 +92,7 @@ def mark_dates(text: str, marks: Marks) -> str:
         kind, value = _MAKERS[_which(found)](found)
         return found[0] if value is None else marks.put(kind, value, found[0])
 
-    marked = _DATES.sub(marked_as, text)
+    marked = _DATES.sub(marked_as, times.with_both_hours(text))
     if not marks.has(MarkKind.DAY):
         return marked
     marked = _TWO_DAYS.sub(lambda found: _merge(found, marks), marked)
@@ -197,7 +197,9 @@ def _made(kind: MarkKind, value: object) -> tuple[MarkKind, Any]:
 def _day(**said: int | None) -> tuple[MarkKind, Day | None]:
     month, day = said.get("month"), said.get("day")
     plausible = (month is None or 1 <= month <= 12) and (day is None or 0 <= day <= 31)
-    return MarkKind.DAY, Day(then=None, holiday="", near=None, said_on=None, **said) if plausible else None
+    return MarkKind.DAY, Day(
+        then=None, holiday="", near=None, said_on=None, worked_out=False, **said
+    ) if plausible else None
 
 
 _A_SEASON = phrase(

@@ -75,6 +75,8 @@ class Day:
     """What was named before a bare day, and may tell its month or week."""
     said_on: date | None = field(default=None, compare=False)
     """That holds only as seen from this day: the end of a stretch is looked at from its beginning."""
+    worked_out: bool = field(default=False, compare=False)
+    """Not said, and not the only day that the words allow."""
 
     @property
     def is_bare(self) -> bool:

@@ -16,7 +16,19 @@ from bot.language.marking.colleagues import NameSaid
 from bot.language.marking.cues import Shade
 from bot.language.marking.days import Day, DaySpan, Tense, nearest_weekday
 from bot.language.marking.events import EventSaid
-from bot.language.marking.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME, Marks
+from bot.language.marking.marks import (
+    BRANCH,
+    DAY,
+    EVENT,
+    LENGTH,
+    NAME,
+    NUMBER,
+    PART,
+    PERIOD,
+    TIME,
+    MarkKind,
+    Marks,
+)
 from bot.language.marking.mood import Mood, mood
 from bot.language.marking.spans import Spans
 from bot.language.marking.subjects import Subjects
@@ -174,6 +186,11 @@ class Said:
 
     def names_a_day(self) -> bool:
         return self._day_said() is not None
+
+    def mark_of(self, day: date, *, worked_out: bool = False) -> str:
+        """As if that date had been said."""
+        said = Day(year=day.year, month=day.month, day=day.day, worked_out=worked_out)
+        return self.marks.put(MarkKind.DAY, said, f"{day.month}月{day.day}日")
 
     def has_a_framed_day(self) -> bool:
         return any(one.needs_its_frame(self.today, self.calendar) for one in self.values(DAY))

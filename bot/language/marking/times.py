@@ -75,7 +75,7 @@ def length(found: re.Match[str]) -> Length | None:
     if whole := group["whole"]:
         return Length(_DAY, days=1) if whole.endswith("天") else Length(_HALF_DAY, roughly=True)
     if group["unit"]:
-        minutes = round((parse(group["n"]) or 0) * 60) + (
+        minutes = round((parse(group["n"]) or parse(group["n"][0]) or 0) * 60) + (
             30 if group["and_half"] or group["half_more"] else 0
         )
         minutes += 15 * small(group["quarters_more"]) if group["quarters_more"] else 0
@@ -119,6 +119,16 @@ def _clock(n: int) -> str:
         rf"|(?<!第)(?P<H{n}>{_HOUR})(?:点(?!{_NOT_A_POINT}|(?<=[差有快慢式气单细短长早晚好些少多充]一点)(?![半钟整])|(?<=[给打改].点)[一二三四五六七八九](?!十)|(?<=[^午].点)五分|.星)|(?<![^十午]一)时(?![候间常]))(?:钟|整)?"
         rf"(?P<M{n}>半|[一三]刻|[零过]?(?:\d{{1,2}}|[{CHINESE}]{{1,3}})分?(?![个人名楼层组支党\d]|(?<=点一)[直起块定律场堂次节]))?)"
     )
+
+
+_SHARES_ITS_WORD = phrase(
+    f"((?:{_PART})(?:{_HOUR}))(?=[-~—到至](?:{_HOUR})点)|((?<![0-9点:./月周期拜-])(?:1[0-9]|[1-9]))(?=[-~—到至][0-9]{{1,2}}点)"
+)
+
+
+def with_both_hours(text: str) -> str:
+    """上午9-11点: the first is an hour, too."""
+    return _SHARES_ITS_WORD.sub(r"\g<0>点", text) if "点" in text else text
 
 
 TIME = rf"{_clock(1)}(?:\ ?(?:(?:一直)?[讲学干忙开搞站值守待坐弄]?到|至|[-~—–]+)\ ?{_clock(2)})?"

@@ -312,7 +312,19 @@ def leave(said: Said) -> Reading:
     )
     if "date" not in asked.slots and "from" not in asked.slots and not unknown:
         said.ask(_from_when(), _next_session(said, event), lacks="date" if event is not None else "")
+    if (first := slots.get("from")) and "to" not in slots:
+        said.ask(
+            f"从{first.month}月{first.day}日起，请问请到哪一天？还定不下来的，先说个大概。",
+            _usual_ends(first),
+        )
     return asked
+
+
+def _usual_ends(first: date) -> list[Choice]:
+    return [
+        Choice(f"先请{words}", {"from": str(first), "to": str(first + timedelta(days=days - 1))})
+        for words, days in (("一周", 7), ("两周", 14), ("一个月", 30))
+    ]
 
 
 def _next_session(said: Said, event: EventSaid | None) -> list[Choice]:

@@ -42,12 +42,6 @@ def each_by_its_date(said: Said) -> Said:
     return said
 
 
-def _mark(said: Said, day: date) -> str:
-    return said.marks.put(
-        MarkKind.DAY, Day(year=day.year, month=day.month, day=day.day), f"{day.month}月{day.day}日"
-    )
-
-
 def _fridays(said: Said, found: re.Match[str]) -> str:
     """Those on which there is study."""
     many, named = said.marks.value(found["many"]), said.marks.value(found["day"] or said.text[found.end()])
@@ -63,7 +57,7 @@ def _fridays(said: Said, found: re.Match[str]) -> str:
         return ""
     days = (first + timedelta(days=ahead) for ahead in range(7 * 2 * MOST))
     return "、".join(
-        _mark(said, one) for one in islice(filter(said.calendar.is_study_friday, days), int(many))
+        said.mark_of(one) for one in islice(filter(said.calendar.is_study_friday, days), int(many))
     )
 
 
@@ -96,4 +90,4 @@ def _first_to_last(said: Said, found: re.Match[str]) -> str:
     begins, ends = first.span(said.today, Tense.FUTURE), second.span(said.today, Tense.FUTURE)
     if first.unit != "week" or second.unit != "week" or (ends[0] - begins[1]).days != 1:
         return ""
-    return f"{_mark(said, max(said.today, begins[0]))}到{_mark(said, ends[1])}"
+    return f"{said.mark_of(max(said.today, begins[0]))}到{said.mark_of(ends[1])}"

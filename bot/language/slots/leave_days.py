@@ -3,7 +3,7 @@
 import re
 from datetime import date, timedelta
 
-from bot.language.marking.days import Day, Tense, monday, nearest_weekday
+from bot.language.marking.days import Day, DaySpan, Tense, monday, nearest_weekday
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD
 from bot.language.marking.said import FRIDAY, Said
 from bot.language.marking.times import Length
@@ -44,6 +44,11 @@ _THAT_DAYS_SESSION = phrase(f"(?:{DAY}|{PART})(?:{PART}|的|那[个次场天]?)*
 _OF_THE_REASON = phrase(
     f"(?:孕|满|剩|孩子|宝宝|审限|术后)[下有]?{LENGTH}|{LENGTH}(?:都[要得有]|岁|产检|复查|大|的(?![病事年婚产]?假))"
 )
+NOT_THAT_LONG = phrase(f"{_OF_THE_REASON.pattern}|{HAS_LASTED.pattern}")
+OPEN_END = "起暂时"
+"""Behind the first day of an absence whose last is not told."""
+_WITHOUT_AN_END = phrase(f"({DAY}){OPEN_END}")
+_SOME_OF_ITS_DAYS = phrase(f"^[^{DAY[1:-1]}]*{PERIOD}(?!开始|起)[^{DAY[1:-1]}]*$")
 _TWO = phrase(rf"({DAY})[和、与跟 ]?({DAY})")
 
 
@@ -76,6 +81,8 @@ def _names_the_hour(said: Said) -> bool:
 def when(said: Said, study: bool) -> dict[str, date | None]:
     if said.has(_ALL_BUT):
         return {}  # it is asked for which days, and not filed for the one on which he comes
+    if since := _WITHOUT_AN_END.search(said.text):
+        return {"from": said.resolve(said.marks.value(since[1]), Tense.FUTURE)}
     has_just_been = said.today.isoweekday() in _SOON_AFTER_FRIDAY and said.has(_FORGOT_TO_ASK)
     tense = Tense.PAST if has_just_been or said.has(_PAST_MISS) else Tense.FUTURE
     if said.has(_ALL_FROM_NOW) and (ahead := said.aside().span(Tense.FUTURE)) and tense is Tense.FUTURE:
@@ -130,14 +137,12 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
         if first and last and (last - first).days == 1:
             return {"from": first, "to": last}
     length: Length | None = next(
-        (
-            n
-            for n in said.part(_OF_THE_REASON.sub("", HAS_LASTED.sub("", said.text))).values(LENGTH)
-            if n.is_several_days
-        ),
+        (n for n in said.part(NOT_THAT_LONG.sub("", said.text)).values(LENGTH) if n.is_several_days),
         None,
     )
     if length is not None and not said.has(_THAT_DAYS_SESSION):
+        if said.has(_SOME_OF_ITS_DAYS) and not _fills_it(said, length):
+            return {}  # 下周请两天假: which two is asked
         first = said.day(tense) or _first_of_so_many(said, tense)
         return {"from": first, "to": length.last_day(first, said.calendar)}
     day = _where_it_is_asked(said).session_day(said.event(), tense)
@@ -160,6 +165,13 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
     if period is not None and not (study and named is not None and named.unit == "week"):
         return {"from": date.fromisoformat(period["from"]), "to": date.fromisoformat(period["to"])}
     return {}
+
+
+def _fills_it(said: Said, length: Length) -> bool:
+    """Whether so many days leave no more of the period than a weekend."""
+    period: DaySpan = next(said.values(PERIOD))
+    first, last = period.span(said.today, Tense.FUTURE)
+    return (last - length.last_day(max(first, said.today), said.calendar)).days <= 2
 
 
 _THE_NEXT_ONE = phrase("^我?下一?[次回]的?(?:周五|学习)")

@@ -91,7 +91,7 @@ NO_NICKNAME = frozenset(
 
 _PLACES = "沈阳 武汉 兰州 郑州 苏州 常州 温州 金华 宁波 唐山 包头 江西 江苏 云南 甘肃 徐州 柳州 桂林 成都"
 """Where people go on duty: 出差沈阳."""
-_DUTIES = "元旦 元宵 夏季 夏天 汛期 周六 周日 周边 安保 安检 法警 白班 全天 全年 单双 明年 季末"
+_DUTIES = "元旦 元宵 夏季 夏天 汛期 周六 周日 周边 安保 安检 法警 白班 全天 全年 单双 明年 季末 宣判"
 """What a meeting settles: 元旦值班."""
 NO_NAME = frozenset(
     [

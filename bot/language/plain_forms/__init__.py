@@ -1,0 +1,14 @@
+"""What is told in parts, in any order, is put together before it is weighed [decision 165]."""
+
+from bot.language.marking.said import Said
+from bot.language.plain_forms.absence import as_one_stretch
+from bot.language.plain_forms.turnout import as_a_plain_report
+
+LONGEST = 200
+"""Characters. Pasted minutes have labels and lines to go by."""
+
+
+def in_plain_forms(said: Said) -> Said:
+    if len(said.text) > LONGEST or "\n" in said.text:
+        return said
+    return as_a_plain_report(as_one_stretch(said))
