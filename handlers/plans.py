@@ -21,8 +21,10 @@ from bot.domain import permissions
 from bot.domain.activity import Activity, Event, State
 from bot.domain.people import Office
 from bot.domain.refusal import NotFound
+from bot.language.context.near_it import WHEN_IN_THE_EVENING
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.slots.gathering import with_gathering
 from bot.store.work import Work
 
@@ -76,7 +78,8 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
     note += _beside_another(work, meeting, message.today) if before is None and message.alone else ""
     note += _ALL_ARE_INVITED * (ALL_ARE_INVITED in message.slots or message.says(Cue.PICKS_WHO_IS_INVITED))
     if message.alone and not meeting.starts_at and message.particulars.names_a_part_of_the_day:
-        note += "只记了日期；要写上钟点请直接说，如“九点”。"
+        hour = WHEN_IN_THE_EVENING if message.says(DeedCue.IN_THE_EVENING) else "九点"
+        note += f"只记了日期；要写上钟点请直接说，如“{hour}”。"
     facts = (*_facts(meeting), *_to_tell(message, work, meeting, before))
     return Proposal(f"预告{_name(meeting)}", facts, message.slots, note)
 

@@ -18,6 +18,7 @@ from bot.domain.people import Person
 from bot.domain.refusal import NotAllowed, NotFound
 from bot.language.intents import Choice, Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.slots.home_study import what_was_studied
 from bot.store.work import Work
 
@@ -27,7 +28,8 @@ routes = Router()
 @routes.on(Intent.LOG_STUDY, title="登记学习", examples=("周五学习日已参加", "上周五下午学了两小时民法典"))
 def log_study(message: Message, work: Work) -> Reply | Question:
     on = date.fromisoformat(message.slots["date"])
-    if message.particulars.is_of_several_times and not message.confirmed:
+    is_a_sum = message.particulars.is_of_several_times or message.says(DeedCue.HOURS_OF_SEVERAL_DAYS)
+    if is_a_sum and not message.confirmed:
         return Reply("还没有登记：自学按天记，请连日子一起说，如“周一自学半小时，周二自学1小时”。")
     if _was_on_leave(message, work, on):
         return _own_make_up(message, work)
@@ -54,7 +56,11 @@ def log_study(message: Message, work: Work) -> Reply | Question:
     if studied.known:
         return Reply(_known(on))
     words = _logged if studied.session is not None else _by_himself
-    return Reply(words(message, on, _about(minutes, topic)) + "这一条代替了刚才那条。" * instead)
+    done = words(message, on, _about(minutes, topic)) + "这一条代替了刚才那条。" * instead
+    came = on == message.today and message.says(Cue.TOOK_PART)
+    if came and studied.session is not None and leave.came_after_all(work, message.sender, studied.session):
+        return Reply(f"{done}当天的请假已撤回。", aside=done)
+    return Reply(done)
 
 
 @routes.on(Intent.MAKE_UP, title="登记补学", examples=("上周五的学习我补完了",))

@@ -20,6 +20,7 @@ from bot.language.context.accounted_for import is_accounted_for
 from bot.language.context.daily_work import may_be_of_his_work, withdraws_a_paper
 from bot.language.context.in_one_run import is_easily_mistaken
 from bot.language.context.known_words import is_in_known_words
+from bot.language.context.new_bounds import day_he_can_come
 from bot.language.context.not_to_be_done import is_not_to_be_done
 from bot.language.context.of_last_week import day_meant
 from bot.language.context.qualified import is_only_named, is_qualified
@@ -176,7 +177,7 @@ _THE_OTHER_WAY = {Intent.APPROVE: Intent.REFUSE, Intent.VERIFY_ITEM: Intent.RETU
 
 def _from_its_term(message: Message) -> Message:
     many = more_workdays(message.reader.marked(message.text, message.sender, message.at))
-    rest = {name: one for name, one in message.slots.items() if name != "until"}
+    rest = {name: one for name, one in message.slots.items() if name not in ("until", "days")}
     return replace(message, slots={**rest, "workdays": many}) if many else message
 
 
@@ -184,7 +185,7 @@ def as_it_is_meant(message: Message) -> Message:
     """1号难以通过, read as a yes: the no is shown. And a room goes by its name."""
     if not message.confirmed and (unannounced := quietly(clean(message.text), message.reading)):
         message = replace(message, slots=unannounced.slots)
-    if message.intent is Intent.EXTEND_ITEM and "until" in message.slots and message.alone:
+    if message.intent is Intent.EXTEND_ITEM and message.slots.keys() & {"until", "days"} and message.alone:
         message = _from_its_term(message)
     if message.intent is Intent.MOVE_MEETING and places.is_only_why(
         str(message.slots.get("place", "")), message.text
@@ -207,6 +208,9 @@ def as_it_is_meant(message: Message) -> Message:
     ):
         asked = {"item": message.slots.get("item"), "until": message.slots["due_on"], SHOWN_FIRST: True}
         return replace(message, intent=Intent.EXTEND_ITEM, slots=reading(Intent.EXTEND_ITEM, **asked).slots)
+    if message.intent is Intent.REVOKE and message.alone and "date" not in message.slots:
+        day = day_he_can_come(message.reader.marked(message.text, message.sender, message.at))
+        return replace(message, slots={**message.slots, "date": str(day)}) if day else message
     if message.intent is Intent.LOG_TALK and message.alone:
         said = message.reader.marked(message.text, message.sender, message.at)
         return replace(message, slots=as_it_was_held(said, message.reading).slots)

@@ -19,9 +19,10 @@ _TAKEN_FOR_IT = frozenset({Intent.LEAVE, Intent.REVOKE, Intent.AMEND})
 
 def with_other_bounds(turn: Utterance) -> Readings:
     said = turn.said
-    if turn.card or any(one.intent in WRITES - _TAKEN_FOR_IT for one in turn.plainly):
+    may_be_of_more = not new_bounds.only_prolongs(said)
+    if turn.card or (may_be_of_more and any(one.intent in WRITES - _TAKEN_FOR_IT for one in turn.plainly)):
         return ()
-    if turn.alone.readings[0].intent in _OF_ANOTHER_TERM and not names_the_leave(said):
+    if may_be_of_more and turn.alone.readings[0].intent in _OF_ANOTHER_TERM and not names_the_leave(said):
         return ()
     one = _in_hand(turn) if new_bounds.may_shift_it(said) else None
     if one is None:

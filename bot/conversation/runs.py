@@ -10,7 +10,7 @@ from bot.language.context import standing_apart, stretches
 from bot.language.context.naming import Sort, Thing
 from bot.language.context.standing_apart import key
 from bot.language.context.stretches import Snippet
-from bot.language.context.verdicts import Verdict, gives_time, until
+from bot.language.context.verdicts import Verdict, gives_time, how_long, until
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said, reading
@@ -169,7 +169,10 @@ def ruling_on(thing: Thing, ruled: Verdict, said: Said) -> Reading:
     if thing.sort is Sort.VERIFICATION:
         return reading(Intent.VERIFY_ITEM if yes else Intent.RETURN_ITEM, **slots)
     day = until(said) if yes and thing.sort is Sort.EXTENSION and gives_time(said) else None
-    return reading(Intent.APPROVE if yes else Intent.REFUSE, what=thing.sort.name.lower(), until=day, **slots)
+    length = how_long(said) if yes and thing.sort is Sort.EXTENSION and day is None else {}
+    return reading(
+        Intent.APPROVE if yes else Intent.REFUSE, what=thing.sort.name.lower(), until=day, **length, **slots
+    )
 
 
 def _for_each_branch(readings: tuple[Reading, ...], first: Snippet) -> tuple[Reading, ...]:

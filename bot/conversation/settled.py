@@ -14,7 +14,7 @@ from bot.conversation.out_of_sight import is_no_yes_to_it
 from bot.conversation.router import Message
 from bot.conversation.same_branch import one_in_its_place
 from bot.conversation.scene import may_be_of_a_leave
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import LeaveKnown, Refusal
 from bot.language.cards import needed
 from bot.language.cards.choosing import offered
 from bot.language.cards.drafting.orders import may_be_of_its_words
@@ -71,7 +71,11 @@ def what_comes_of_it(
     if settled.asked is not None and settled.asked.lacks != needed.ANYTHING:
         return waiting.ask(message, work, settled.asked, settled.readings)
     if settled.how is Settles.CONFIRM and pending.shown:
-        return agreed_to(message, pending, settled.readings, work)
+        try:
+            with work.savepoint():
+                return agreed_to(message, pending, settled.readings, work)
+        except LeaveKnown as known:  # were the card to stay, 不请了 would cancel it and not the leave
+            return whom.refusal(message, known)
     try:
         with work.savepoint():
             readings = (

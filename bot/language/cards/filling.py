@@ -2,13 +2,13 @@
 
 import re
 from collections.abc import Callable, Iterable, Mapping
-from datetime import date, timedelta
+from datetime import date
 
-from bot.domain.activity import Event
 from bot.language.cards import new_names
 from bot.language.cards.card_matters import who_is_to_lecture
 from bot.language.cards.card_words import in_words, new_words
 from bot.language.cards.correction_changes import changed_correction
+from bot.language.cards.days_off import days_off
 from bot.language.cards.meeting_changes import changed_meeting, with_topic
 from bot.language.cards.new_values import at_night, new_event, new_place, new_time, what_is_new
 from bot.language.intents import Intent, Reading, Slots, Values
@@ -19,7 +19,6 @@ from bot.language.marking.items import as_days, as_items, numbered
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NUMBER, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
-from bot.language.plain_forms.absence import end_told, put_together
 from bot.language.slots import activities, desk
 from bot.language.slots.changes import in_that_week
 from bot.language.slots.eves import eve
@@ -27,11 +26,9 @@ from bot.language.slots.fills import NAMES_ITEMS
 from bot.language.slots.findings import fault_instead, severity_of
 from bot.language.slots.gathering import gathering, with_gathering
 from bot.language.slots.inspection import of_all_branches
-from bot.language.slots.leave_days import OPEN_END, when
 from bot.language.slots.near_it import day_it_was
 from bot.language.slots.pledging import new_step
 from bot.language.slots.restating import (
-    new_end,
     new_minutes,
     new_number,
     new_points,
@@ -160,26 +157,6 @@ def _planned_for(said: Said, slots: Slots) -> Values:
     planned, day = date.fromisoformat(slots["date"]), date.fromisoformat(found["date"])
     there = in_that_week(said, target, planned, day)
     return {"date": there.isoformat()} if there is not None else found
-
-
-def _days_off(said: Said, slots: Slots) -> Values:
-    if "from" in slots and "to" not in slots and (last := end_told(said, date.fromisoformat(slots["from"]))):
-        return {"from": slots["from"], "to": str(last)}
-    if stretch := new_end(said, slots):
-        return stretch
-    if slots.keys().isdisjoint(("date", "from")) and OPEN_END not in (whole := put_together(said)).text:
-        said = whole
-    study = slots.get("event") == Event.FRIDAY_STUDY
-    days = {name: day.isoformat() for name, day in when(said, study).items() if day is not None}
-    began, ends = slots.get("from") or slots.get("date"), days.get("to") or days.get("date")
-    longer = len(re.findall(DAY, said.text)) == 1 and ("to" in days or _ALSO.search(said.text))
-    if longer and said.length() is None and began and ends and began < ends:  # 一直请到周五, 周五也要请
-        in_a_row = date.fromisoformat(ends) - date.fromisoformat(slots.get("to", began)) <= timedelta(days=1)
-        return {"from": began, "to": ends} if "to" in days or in_a_row else days
-    return days
-
-
-_ALSO = phrase(f"{DAY}也")
 
 
 def _new_day(said: Said, slots: Slots) -> Values:
@@ -370,7 +347,7 @@ _TAKES: Mapping[Intent, tuple[Take, ...]] = {
     Intent.PLAN_MEETING: (_kind, _planned_for, _time, _place, _topic, _group, _lecturer),
     Intent.MOVE_MEETING: (_kind, _new_day, _time, _place, _topic, _lecturer),
     Intent.CANCEL_MEETING: (_kind, _day("date"), _group),
-    Intent.LEAVE: (_days_off, _event, _reason),
+    Intent.LEAVE: (days_off, _event, _reason),
     Intent.LOG_STUDY: (day_it_was, new_minutes, _topic),
     Intent.MAKE_UP: (day_it_was, _event, new_minutes, _topic),
     Intent.LOG_TALK: (day_it_was, new_names.people("names")),

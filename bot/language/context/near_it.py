@@ -4,9 +4,9 @@ import re
 
 from bot.language.context import how_it_went, replies
 from bot.language.marking.days import Day, Tense, as_shown, is_another_friday
-from bot.language.marking.framed import is_a_bare_hour
-from bot.language.marking.marks import DAY, EVENT, NAME, PART, PERIOD, TIME
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
+from bot.language.marking.times import is_a_bare_hour
 from bot.language.phrase import phrase
 
 LONGEST = 24
@@ -18,8 +18,12 @@ _ONE_MORE = phrase(
 )
 _THAT_ONE = phrase(f"{DAY}的?那[次天回场]")
 _A_DATE, _AN_HOUR = phrase("([0-9]{1,2})月([0-9]{1,2})日"), phrase("([0-9]{2}):[0-9]{2}")
+_WHICH_OF_ITS_DAYS = phrase("请问是(?:(?P<month>.{1,5}月)份?|(?P<week>下+)个?(?:周|星期|礼拜))的哪几天？")
+_ONLY_DAYS = phrase(f"{DAY}(?:{DAY}|{NUMBER}|{LENGTH}|[到至和跟、吧。])*")
 _QUOTED = phrase("“[^”]*”")
 _DONE = phrase("已(?:预告|改期|更[改正]|下达)|[^。]*(?:延期至|提醒您)")
+WHEN_IN_THE_EVENING = "晚上七点"
+"""The example on a card whose evening has no hour yet."""
 EARLY, LATE = 8, 18
 
 
@@ -28,22 +32,39 @@ def may_leave_it_out(words: str) -> bool:
 
 
 def leans_on_it(said: Said) -> bool:
-    has_no_more = _PUTS_RIGHT.fullmatch(said.text) or _ONE_MORE.match(said.text) or said.has(_THAT_ONE)
+    has_no_more = (
+        _PUTS_RIGHT.fullmatch(said.text)
+        or _ONE_MORE.match(said.text)
+        or said.has(_THAT_ONE)
+        or _ONLY_DAYS.fullmatch(said.text)
+    )
     return bool(has_no_more) and said.first(PERIOD) is None and all(one.is_bare for one in said.values(DAY))
 
 
 def spelt_out(said: Said, shown: str) -> str:
     """Empty where it means the same without."""
+    if asked := _WHICH_OF_ITS_DAYS.match(shown):
+        return _of_that_period(said, asked)
     head = _QUOTED.sub("", shown).partition("。")[0]
     is_a_deed = replies.proposes(head) or how_it_went.is_a_receipt(shown) or _DONE.match(head)
     if said.has(_THAT_ONE) and not _ONE_MORE.match(said.text):
         text = re.sub(DAY, lambda one: _as_listed(said, one[0], _QUOTED.sub("", shown)), said.text)
     elif is_a_deed:
         text = re.sub(DAY, lambda one: _near_that_day(said, one[0], head), said.text)
-        text = re.sub(TIME, lambda one: _its_half(said, one[0], head) + one[0], text)
+        hours = head + "19:00" * (WHEN_IN_THE_EVENING in shown)
+        text = re.sub(TIME, lambda one: _its_half(said, one[0], hours) + one[0], text)
     else:
         return ""
     return said.marks.plain(text) if text != said.text else ""
+
+
+def _of_that_period(said: Said, asked: re.Match[str]) -> str:
+    """The end of a stretch is seen from its beginning."""
+
+    def in_full(day: re.Match[str]) -> str:
+        return (asked["month" if said.marks.value(day[0]).day else "week"] or "") + day[0]
+
+    return said.marks.plain(re.sub(f"(?<![到至]|{DAY}){DAY}", in_full, said.text))
 
 
 def _as_listed(said: Said, mark: str, shown: str) -> str:

@@ -35,8 +35,8 @@ def may_shift_it(said: Said) -> bool:
     )
     return (
         is_told
-        and SHORTEST <= len(said.words) <= cast.LONGEST
-        and bool(cast.days(said) or said.has(_BY_DAYS))
+        and len(said.words) <= cast.LONGEST
+        and bool((len(said.words) >= SHORTEST and cast.days(said)) or said.has(_BY_DAYS))
     )
 
 
@@ -49,6 +49,11 @@ _BY_DAYS = phrase(
 )
 
 
+def only_prolongs(said: Said) -> bool:
+    """再延两天: of whatever has just been spoken of."""
+    return _BY_DAYS.fullmatch(said.text) is not None
+
+
 def by_so_many_days(said: Said, was: Days) -> Days | None:
     """提前一天走，回来不变; 案子没完，再延两天."""
     found = _BY_DAYS.search(said.text)
@@ -59,6 +64,17 @@ def by_so_many_days(said: Said, was: Days) -> Days | None:
         return was[0], was[1] + timedelta(days=days)
     first = was[0] + timedelta(days=-days if found["sooner"] else days)
     return (first, was[1]) if said.today <= first <= was[1] else None
+
+
+_CAN_COME_THEN = phrase(
+    f"({DAY})(?:那天|的|{EVENT}|[我又])*(?:能|可以)(?:参加|[来去])[^{DAY[1:-1]}]*(?:那[天次]|这天)[^{DAY[1:-1]}]*"
+)
+
+
+def day_he_can_come(said: Said) -> date | None:
+    """25号能参加，那天不请了"""
+    found = _CAN_COME_THEN.fullmatch(said.text)
+    return said.part(found[1]).glance(Tense.FUTURE) if found else None
 
 
 def bounds(said: Said) -> dict[Bound, Day]:

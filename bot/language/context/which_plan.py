@@ -166,6 +166,8 @@ def what_is_new(new: Said, one: Activity) -> Values:
         told |= _shifted(one, (length.days or 0, length.minutes or 0), -1 if shifted["sooner"] else 1)
     elif (week := new.first(PERIOD)) is not None and week.unit == "week" and "同一" in new.words:
         told["to"] = week.span(new.today, Tense.FUTURE)[0] + timedelta(days=one.held_on.weekday())
+    if "to" in told and (by_the_clock := _by_minutes(new, one)):
+        told |= by_the_clock
     if time is not None:
         told["time"] = time.at
     elif re.search(PART, new.text) and one.starts_at and not _lies_in(new.words, one.starts_at):
@@ -185,6 +187,15 @@ def what_he_has_not_said(new: Said, told: Values) -> Asked | None:
         return Asked("请问改到哪里？", fills="place")
     is_open = not told and re.fullmatch("改(?:一?下|个?时间)吧?。?", new.words)
     return Asked("请问改到哪一天、几点？", lacks="date") if is_open else None
+
+
+def _by_minutes(new: Said, one: Activity) -> Values:
+    """改到周三，提前半小时; not 提前十分钟到"""
+    for found in SHIFTED.finditer(new.text):
+        length = new.marks.value(found["by"])
+        if not length.days and re.match("开?始?吧?(?:[，。]|$)", new.text[found.end() :]):
+            return _shifted(one, (0, length.minutes or 0), -1 if found["sooner"] else 1)
+    return {}
 
 
 def _shifted(one: Activity, by: tuple[int, int], sign: int) -> Values:

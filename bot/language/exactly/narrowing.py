@@ -313,7 +313,9 @@ _STILL_TO_HOLD = phrase(f"{PERIOD}[^，。]{{0,8}}还(?:得|要|需要?|用)再?
 _CLOSED_ONES_TOO = phrase("销了?号的也|包括已?销|以前|之前查|老问题|历[次史]|查出过|出过")
 
 
-_DUE_THEN = phrase(f"({DAY}|{PERIOD})(?P<by>[之以]?前)?[内要就会将快]*(?:到期|截止)(?![吗了])")
+_DUE_THEN = phrase(
+    f"({DAY}|{PERIOD})(?P<by>[之以]?前)?(?:[内有都]*(?:哪些|哪?几[个条项]|多少[个条项]?)(?:整改|问题|支部的?)*)?[内要就会将快]*(?:到期|截止)(?![吗了])"
+)
 
 
 def _of_problems(said: Said, asked: Reading) -> Reading:

@@ -26,6 +26,10 @@ _WHEN = f"(?:以后|每天?|个月|周(?:{NUMBER}|[一二三四五六日])|{DAY}
 _ASKING = phrase(
     f"(?:麻烦|请于?|劳驾|帮忙|你|您|记得|能不能|可以|能|再|也|都|{_WHEN})*{REMIND_ME}(?:(?:{NUMBER}|一)?[下声遍](?!班)|(?<=再提醒我){NUMBER}次(?!性))?{_WHEN}*"
 )
+_ONE_TIME_AND_ANOTHER = phrase(
+    f"^(?:{DAY}(?:{PART})?{REMIND_ME}(?={DAY}{TIME}[^，。]{{2}})|(?:{DAY})?{PART}{REMIND_ME}(?={TIME}[开上有]))"
+)
+"""周一提醒我周二三点开会: the second is that of the matter."""
 _BESIDE = phrase(
     "^(?:[，。 ]|那个(?=[，。 ]|$)|我是说|晕(?![车船])|唉|哎呀?|哦|嗯|(?:好[吧的嘞滴]|行吧)[，。 ]+(?:那(?=[补交去学开]))?|啊？|那?(?:再|重新)[设定]一[下个]|对了|那就|好了|我说的是提醒|不是[^，。]{1,6}[，。 ]+是?)+|(?:[，。？！ 吧呗啊哈呀]|行[不吗]行?|好[不吗]好?|可以[不吗]|谢谢|我?(?:怕|别)(?:我|到时候|又)?(?:忙|一忙起来就)?忘[了记]+|我记性不好)+$"
 )
@@ -38,8 +42,12 @@ _IN = phrase(f"({LENGTH})[之以]?后|[过等]({LENGTH})")
 def own_reminder(said: Said) -> Slots:
     """The time beside 提醒我, else any that is named."""
     asking = _ASKING.search(said.text)
+    asking = _ONE_TIME_AND_ANOTHER.match(said.text) or asking
     when = said.part(asking[0]) if asking is not None else said
-    day, hour = _day(when) or _day(said), hour_of(when) or hour_of(said)
+    is_on_another_day = (
+        _day(when) is not None and len(re.findall(DAY, said.text)) > 1 and said.has(_ONE_TIME_AND_ANOTHER)
+    )
+    day, hour = _day(when) or _day(said), hour_of(when) or (None if is_on_another_day else hour_of(said))
     later = _IN.search(when.text)
     length = said.marks.value(later[1] or later[2]) if later is not None else None
     if length is not None and not length.days and length.minutes:

@@ -207,7 +207,9 @@ class Colleagues:
             return marks.put(
                 MarkKind.NAME, NameSaid(words, self.holders(found["title"], found["titled"], speaker)), words
             )
-        guest = found.string.endswith(("党校", "党校的", "大学", "大学的"), 0, found.start())
+        guest = found.string.endswith(
+            ("党校", "党校的", "大学", "大学的", "政治部", "邀请", "社区"), 0, found.start()
+        )
         is_a_word = found["style"] in ("庭", "委员") and not _BEGINS_A_NAME.search(
             found.string, 0, found.start()
         )

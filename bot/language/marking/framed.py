@@ -8,7 +8,6 @@ from itertools import pairwise
 from bot.domain.activity import Event
 from bot.language.marking.days import Day, DaySpan
 from bot.language.marking.marks import DAY, EVENT, PART, PERIOD, TIME, MarkKind, Marks
-from bot.language.marking.times import Time
 from bot.language.phrase import phrase
 
 _A_TIME = phrase(f"{DAY}|{PERIOD}")
@@ -28,9 +27,6 @@ _LEADS_TO_ITS_DAY = phrase(
     "(?:时间|日[期子]|就|是|：)*|.*(?:[定放排]在|暂定|初定|[定是])|.{0,3}" + f"{EVENT}"
 )
 _ONLY_ITS_DAY = phrase(f"$|{PART}|{TIME}|那天|吧|[开上搞谈讲学去做](?:的|吧|$)")
-_IN_THE_EVENING = phrase(
-    f"(?<={DAY})晚(?![点些一了到{TIME[1:-1]}])[^，。 {DAY[1:-1]}{PART[1:-1]}{TIME[1:-1]}]{{0,20}}[， ]({TIME})(?=(?:开始|吧|整)?(?:$|[，。 ]))"
-)
 
 
 def within_their_frames(text: str, marks: Marks, today: date) -> str:
@@ -46,7 +42,7 @@ def within_their_frames(text: str, marks: Marks, today: date) -> str:
         text = text.replace(
             mark, marks.put(MarkKind.DAY, replace(marks.value(mark), near=frame, said_on=today), mark)
         )
-    return _in_that_evening(text, marks) if marks.has(MarkKind.TIME) else text
+    return text
 
 
 def _holds_on(first: re.Match[str], second: re.Match[str], marks: Marks) -> bool:
@@ -64,6 +60,8 @@ def _holds_on(first: re.Match[str], second: re.Match[str], marks: Marks) -> bool
         is_of_it = _HEADS_A_DEED.match(opening) and _kinds(between + follows, marks) <= _kinds(opening, marks)
         is_missed = day.weekday and Event.FRIDAY_STUDY in _kinds(opening, marks)
         return bool(is_its_day and is_of_it) and not (is_missed or _NOT_THEN.search(between))
+    if between in ("和", "、", "跟") and (before.week or 0) < 0 and day.weekday:
+        return bool(day.weekday > before.weekday)  # 上周一和周三
     if not _is_the_same_deed(opening, leads, follows):
         return False
     if _kinds(opening, marks) and Event.FRIDAY_STUDY in _kinds(follows, marks) - _kinds(opening, marks):
@@ -89,20 +87,3 @@ def _is_the_same_deed(opening: str, leads: str, follows: str) -> bool:
 
 def _kinds(text: str, marks: Marks) -> set[Event | None]:
     return {marks.value(one).event for one in re.findall(EVENT, text)}
-
-
-def _in_that_evening(text: str, marks: Marks) -> str:
-    """明晚开党课，8点开始"""
-    in_words = re.sub(PART, lambda part: "晚" if "晚" in marks.plain(part[0]) else part[0], text)
-    found = _IN_THE_EVENING.search(in_words)
-    if found is None or not re.search(f"{EVENT}|提醒", found[0]) or not is_a_bare_hour(marks.plain(found[1])):
-        return text
-    time: Time = marks.value(found[1])
-    if not "06" <= time.at < "11":
-        return text
-    later = replace(time, at=f"{int(time.at[:2]) + 12}{time.at[2:]}")
-    return text.replace(found[1], marks.put(MarkKind.TIME, later, found[1]))
-
-
-def is_a_bare_hour(words: str) -> bool:
-    return re.match("[1-9五六七八九十]", words) is not None

@@ -117,7 +117,7 @@ def _clock(n: int) -> str:
     return (
         rf"(?:(?P<part{n}>{_PART})的?\ ?)?(?:(?P<h{n}>\d{{1,2}}):(?P<m{n}>\d{{2}})(?!\d)"
         rf"|(?<!第)(?P<H{n}>{_HOUR})(?:点(?!{_NOT_A_POINT}|(?<=[差有快慢式气单细短长早晚好些少多充]一点)(?![半钟整])|(?<=[给打改].点)[一二三四五六七八九](?!十)|(?<=[^午].点)五分|.星)|(?<![^十午]一)时(?![候间常]))(?:钟|整)?"
-        rf"(?P<M{n}>半|[一三]刻|[零过]?(?:\d{{1,2}}|[{CHINESE}]{{1,3}})分?(?![个人名楼层组支党\d]|(?<=点一)[直起块定律场堂次节]))?)"
+        rf"(?P<M{n}>半|[一三]刻|[零过]?(?:\d{{1,2}}|[{CHINESE}]{{1,3}})分?(?![个人名楼层组支党号\d]|(?<=点十)[一二三四五六七八九]楼|(?<=点一)[直起块定律场堂次节]))?)"
     )
 
 
@@ -162,3 +162,7 @@ def _minute(found: re.Match[str], n: int, part: str) -> int | None:
     if (_AFTERNOON.search(part) and hour < 12 and not (noon and hour > 9)) or (not part and 1 <= hour <= 6):
         hour += 12
     return hour * 60 + minute if hour < 24 and minute < 60 else None
+
+
+def is_a_bare_hour(words: str) -> bool:
+    return re.match("[1-9一二两三四五六七八九十]", words) is not None

@@ -2,6 +2,9 @@
 
 from bot.language.marking.said import Said
 from bot.language.plain_forms.absence import as_one_stretch
+from bot.language.plain_forms.hours import with_whole_times
+from bot.language.plain_forms.more_time import with_one_term
+from bot.language.plain_forms.talk import without_what_it_was_about
 from bot.language.plain_forms.turnout import as_a_plain_report
 
 LONGEST = 200
@@ -11,4 +14,12 @@ LONGEST = 200
 def in_plain_forms(said: Said) -> Said:
     if len(said.text) > LONGEST or "\n" in said.text:
         return said
-    return as_a_plain_report(as_one_stretch(said))
+    for way in (
+        with_whole_times,
+        with_one_term,
+        without_what_it_was_about,
+        as_one_stretch,
+        as_a_plain_report,
+    ):
+        said = way(said)
+    return said

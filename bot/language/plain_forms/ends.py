@@ -20,7 +20,7 @@ _BACK = (
     f"|[返赶飞]?回(?:[来院]|单位|得来|(?=[，。；！ 请我]|$))|返程|出院|结[束业]|到家|期满|是?最后(?:{LENGTH}|一天))(?![的后再就不]|[之以]后)"
 )
 _UNTIL = f"(?<![排改挪定推调约接收报签提]|{NUMBER})[到至]"
-_AFTER_A_HOLIDAY = (
+AFTER_A_HOLIDAY = (
     f"(?:过[完了](?P<over>{HOLIDAY})|(?P<after>{HOLIDAY})(?:假期|节)?(?:[之以过]?后|过[完了]|结束))"
 )
 _IS_BACK = phrase(f"{_ABOUT}(?:{_UNTIL})?(?P<day>{DAY}){_BACK}")
@@ -29,7 +29,7 @@ _BACK_IN = phrase(
     f"{_ABOUT}(?:(?P<many>{NUMBER}|一)个?(?P<unit>周|星期|礼拜|月)|(?P<length>{LENGTH}))[之以]?后{_BACK}"
 )
 _BACK_AFTER_A_HOLIDAY = phrase(
-    f"{_ABOUT}(?P<until>{_UNTIL})?{_AFTER_A_HOLIDAY}(?(until)(?:回来|上班)?|{_BACK})"
+    f"{_ABOUT}(?P<until>{_UNTIL})?{AFTER_A_HOLIDAY}(?(until)(?:回来|上班)?|{_BACK})"
 )
 _SO_LONG = phrase(
     f"{_ABOUT}(?:为期|时间|前后|来回|[一总]?共)*+(?P<length>{LENGTH})(?:左右|时间)?(?:的(?=.?假))?"
@@ -95,9 +95,14 @@ def _so_much_later(said: Said, found: re.Match[str], days: int) -> End:
     )
 
 
+def at_work_again(said: Said, found: re.Match[str]) -> date | None:
+    """The first working day AFTER_A_HOLIDAY."""
+    day = Day(holiday=found["over"] or found["after"], then=Counted(1, working=True))
+    return day.on(said.today, Tense.FUTURE, said.calendar)
+
+
 def _after_a_holiday(said: Said, found: re.Match[str]) -> End:
-    at_work = Day(holiday=found["over"] or found["after"], then=Counted(1, working=True))
-    day = at_work.on(said.today, Tense.FUTURE, said.calendar)
+    day = at_work_again(said, found)
     return End(found[0], lambda _: day and day - ONE_DAY, is_worked_out=True)
 
 

@@ -4,7 +4,7 @@ import re
 
 from bot.domain.activity import Reason
 from bot.language.marking import away
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, TIME, MarkKind
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, TIME, MarkKind
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TURNS
 from bot.language.phrase import phrase
@@ -19,6 +19,9 @@ _WAS_HELD = phrase(
 _IS_NO_REPORT = phrase("通知(?!了)|提醒|转告|告诉|[？吗呢]|算不算|怎么|如果|要是|更正|检查发现|[明后]天|下周")
 _ROW = f"(?:{NAME}|我(?!们))(?:同志)?(?:[、和跟与]?{NAME}(?:同志)?){{0,16}}+"
 _WORDS = f"[^，。；：、（） {NAME[1:-1]}]"
+_AFTER_ANOTHER = phrase(f"^({DAY}(?:{PART})?){EVENT}之?后(?=开了{EVENT}(?!.*{NUMBER}[个场]会))")
+"""It only tells when."""
+_LECTURE_AT_IT = phrase(f"(?<=[开了])({EVENT})，会上({NAME}|我)[讲上]了({EVENT})(?=，)")
 _LABEL_FIRST = phrase(f"{BEGINS}(主持|记录|主讲)人?[：是]?({NAME})(?:同志)?，(?={_ROW}{_WORDS})")
 _GUESTS_FIRST = phrase(f"{BEGINS}列席(?:人员?)?：?({_ROW})，(?={_ROW}{_WORDS})")
 _TOOK_NOTES = phrase(f"({NAME})记的(?=，{NAME})")
@@ -54,6 +57,7 @@ def as_a_plain_report(said: Said) -> Said:
         return said
     if _IS_NO_REPORT.search(said.words) or TURNS.search(said.text) or said.event() is None:
         return said
+    said = said.part(_LECTURE_AT_IT.sub(r"\1和\3，\2主讲", _AFTER_ANOTHER.sub(r"\1", said.text)))
     if said.marks.has(MarkKind.NAME):
         said = _each_by_his_fate(said.part(_with_names_first(said.text)))
     return added_up(said)

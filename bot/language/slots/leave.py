@@ -311,6 +311,10 @@ def leave(said: Said) -> Reading:
         reason=_last_reason(said),
     )
     if "date" not in asked.slots and "from" not in asked.slots and not unknown:
+        if (period := re.search(PERIOD, said.text)) and any(
+            one.is_several_days for one in said.values(LENGTH)
+        ):
+            said.ask(f"请问是{said.plain(period[0])}的哪几天？")
         said.ask(_from_when(), _next_session(said, event), lacks="date" if event is not None else "")
     if (first := slots.get("from")) and "to" not in slots:
         said.ask(

@@ -302,5 +302,9 @@ _BY_SO_MANY = phrase(f"(?:延[期长后]?|宽限|推迟)({LENGTH})")
 
 def more_workdays(said: Said) -> int:
     """延期五个工作日 counts from the term, which the reader does not know. 0 where it is said otherwise."""
-    found = None if said.has(_UNTIL) else _BY_SO_MANY.search(said.text)
+    found = (
+        None
+        if said.has(_UNTIL)
+        else _BY_SO_MANY.search(said.text) or re.fullmatch(f"[就要再]?({LENGTH})[吧。]*", said.text)
+    )
     return (said.marks.value(found[1]).workdays or 0) if found else 0
