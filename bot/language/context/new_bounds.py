@@ -4,6 +4,7 @@ from datetime import date, timedelta
 
 from bot.language.context.leave_changed import FARTHEST, Days
 from bot.language.marking.days import Day, Tense
+from bot.language.marking.items import as_days
 from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said
@@ -73,6 +74,7 @@ _CAN_COME_THEN = phrase(
 
 def day_he_can_come(said: Said) -> date | None:
     """25号能参加，那天不请了"""
+    said = as_days(said)
     found = _CAN_COME_THEN.fullmatch(said.text)
     return said.part(found[1]).glance(Tense.FUTURE) if found else None
 

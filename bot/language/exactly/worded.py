@@ -10,6 +10,7 @@ from bot.language.marking.marks import EVENT, NAME
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.plain_forms.titles import by_their_frames
 from bot.language.slots.faults import each_with_its_own
 from bot.language.slots.fills import fill
 from bot.language.slots.free import Found, free_words, from_first_to_last, words_of
@@ -53,6 +54,16 @@ def _worded(said: Said, readings: Readings) -> Readings:
 
 
 def _of_meetings(said: Said, meetings: Readings) -> Readings:
+    one, *others = _as_weighed(said, meetings)
+    framed = {} if others else by_their_frames(said)
+    if "topic" in framed:
+        framed["more_topics"] = [
+            each for each in one.slots.get("more_topics", ()) if each.strip("《》") not in framed["topic"]
+        ]
+    return (_with(one, framed), *others)
+
+
+def _as_weighed(said: Said, meetings: Readings) -> Readings:
     """Of several, a topic is of the one that was named before it."""
     found, events = free_words(said, Told.MEETING, meetings), [one.slots.get("event") for one in meetings]
     if said.has(THEMED) or said.has(

@@ -160,6 +160,8 @@ class Said:
         if "“" in words.rpartition("”")[2]:
             words += "”"
         one_title = "》" not in words[:-1] and "《" not in words[1:]
+        if "《" in words.rpartition("》")[2][1:]:
+            return f"{words}》"
         return words.strip("《》") if one_title else words
 
     def values(self, marks_of: str) -> Iterator[Any]:

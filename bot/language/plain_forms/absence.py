@@ -62,7 +62,7 @@ def put_together(said: Said) -> Said:
         return said
     if len(_A_TIME.findall(said.text)) > 1 and said.has(_WHEN_HE_HEARD):
         said = said.part(_WHEN_HE_HEARD.sub("", said.text))
-    if (row := _weekdays_in_a_row(said) or _one_end_of_a_week(said)) is not None:
+    if (row := _weekdays_in_a_row(said)) is not None:
         return row
     told, rest = list(ends(said)), said.text
     for end in told:
@@ -177,21 +177,3 @@ def _weekdays_in_a_row(said: Said) -> Said | None:
         return None
     last = first + timedelta(days=len(more))
     return said.part(said.text.replace(found[0], f"{said.mark_of(first)}到{said.mark_of(last)}"))
-
-
-_ONE_END_OF_A_WEEK = phrase(f"({PERIOD})的?([前头后]|最后)({NUMBER})天")
-
-
-def _one_end_of_a_week(said: Said) -> Said | None:
-    """下周后三天: of its working days."""
-    found = _ONE_END_OF_A_WEEK.search(said.text)
-    if found is None or (week := said.marks.value(found[1])).unit != "week":
-        return None
-    monday, many = week.span(said.today, Tense.FUTURE)[0], int(said.marks.value(found[3]))
-    days = [monday + timedelta(days=n) for n in range(A_WORKING_WEEK)]
-    if many not in range(2, A_WORKING_WEEK):
-        return None
-    first, *_, last = days[-many:] if "后" in found[2] else days[:many]
-    return said.part(
-        said.text.replace(found[0], f"{said.mark_of(first, worked_out=True)}到{said.mark_of(last)}")
-    )

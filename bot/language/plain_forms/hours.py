@@ -18,7 +18,7 @@ _REMINDED_BEFORE = phrase(
 )
 _TWO_SITTINGS = phrase(f"({TIME})[，、和 ]({TIME})")
 _HAS_SITTINGS = phrase("自学|志愿|培训")
-_MOVES = "(?:[改挪调推延]|推迟|提前|顺延)[到至]"
+_MOVES = "(?:[改挪调推延提]|推迟|提前|顺延)[到至在]"
 _TO_THE_DAY_BESIDE = phrase(f"{_MOVES}(?:(?P<later>第二天|次日|后一天)|前一天)")
 _ON_THAT_DAY = phrase(f"^([^{DAY[1:-1]}]*{_MOVES})({DAY})(?={TIME})")
 

@@ -61,6 +61,7 @@ _REST_OF_A_FAULT = phrase(
     f"(?:(?![我你您让叫给限记算改抓赶马]|一般|较重|严重)[\u4e00-\u9fff{EVENT[1:-1]}]){{1,8}}(?=$|[，。；])"
 )
 _MEETING_TALKED_OVER = phrase(f"(?:(?<=研究|讨论|商量|部署)|(?<=[究论量署]了)){EVENT}的?$")
+_REST_OF_A_TOPIC = phrase("(?:[资材]料|制度|(?<=法)院|(?<=周)年[^，。； \ue000-\uf8ff]{0,8}讲话)(?![一-鿿])")
 _HALF_A_WORD = phrase("结(?=合)|机(?=关)")
 _DAY_OF_A_FAULT = phrase(f"(?:{DAY}|{PERIOD})(?:份|那次|那回)?的?$")
 
@@ -80,6 +81,7 @@ def _whole_words(said: Said, span: Span, all_spans: Sequence[Span], known: Seque
         before = _DAY_OF_A_FAULT.search(said.text, 0, span.start) or before
     elif span.what is Free.TOPIC:
         before = _MEETING_TALKED_OVER.search(said.text, 0, span.start) or before
+        behind = _REST_OF_A_TOPIC.match(said.text, span.end) or behind
         before = _HALF_A_WORD.match(said.text, max(0, span.start - 1)) or before
     start, end = before.start() if before else span.start, behind.end() if behind else span.end
     taken = any(one != span and one.start < end and start < one.end for one in all_spans)

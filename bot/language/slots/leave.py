@@ -10,7 +10,7 @@ from bot.language.intents import Choice, Intent, Reading
 from bot.language.marking import away
 from bot.language.marking.days import Tense, nearest_weekday
 from bot.language.marking.events import EventSaid
-from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, PERIOD
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.said import FRIDAY, Said, reading
 from bot.language.marking.turns import TAKES_BACK
 from bot.language.phrase import phrase
