@@ -144,6 +144,15 @@ def _is_too_far_fetched(said: Said, read: Understanding, record: Logged, slots: 
         return True  # 二组的会其实开了，20号，都到了: a report of its own
     if said.says(Cue.PUTS_RIGHT):
         return False
+    if (
+        told.intent is Intent.LOG_ACTIVITY
+        and "activity" in told.slots
+        and said.event() is None
+        and not record.just
+    ):
+        return True  # 昨天志愿服务，张明没去
+    if named is not None and named[0] != record.day and "to" not in slots and told.intent is not Intent.AMEND:
+        return not record.just  # 周二主题党日…全员参加 is not Wednesday's
     is_another_kind = said.event_code() not in (None, record.card.slots["event"])
     if told.intent is Intent.LOG_MEETING and told.slots.get("event") == said.event_code() and is_another_kind:
         return True  # 16号开的支委会，赵磊也去了
@@ -151,9 +160,8 @@ def _is_too_far_fetched(said: Said, read: Understanding, record: Logged, slots: 
         return False
     if set(slots) == {"lecturer"} and not record.just and not said.says(DeedCue.GAVE_THE_LECTURE):
         return True  # 高翔讲发了工资再交
-    is_a_service = told.intent is Intent.LOG_ACTIVITY and "activity" in told.slots
     only_sits_there = told.intent is Intent.CHECK_IN and not those_there(said).people and not came(said)
-    return not record.just and (is_a_service or (only_sits_there and not said.says(Cue.OF_THE_PAST)))
+    return not record.just and only_sits_there and not said.says(Cue.OF_THE_PAST)
 
 
 def _is_of_a_later_study(message: Message, said: Said, record: Logged) -> bool:
