@@ -5,8 +5,9 @@ from datetime import date, timedelta
 
 from bot.domain.activity import Event
 from bot.language.intents import Slots, Values
+from bot.language.marking.days import Tense, nearest_weekday
 from bot.language.marking.marks import DAY, LENGTH
-from bot.language.marking.said import Said
+from bot.language.marking.said import FRIDAY, Said
 from bot.language.phrase import phrase
 from bot.language.plain_forms.absence import end_told, put_together
 from bot.language.slots.leave_days import OPEN_END, when
@@ -22,6 +23,9 @@ _ALSO = phrase(f"{DAY}也")
 
 
 def days_off(said: Said, slots: Slots) -> Values:
+    event = said.event()
+    if "from" in slots and "to" not in slots and event and event.on_friday and not said.names_a_day():
+        return {"date": str(nearest_weekday(date.fromisoformat(slots["from"]), FRIDAY, Tense.FUTURE))}
     if "from" in slots and "to" not in slots and (last := end_told(said, date.fromisoformat(slots["from"]))):
         return {"from": slots["from"], "to": str(last)}
     if said.has(_ALL_OF_IT_MOVES) and (

@@ -18,8 +18,10 @@ _ONE_MORE = phrase(
 )
 _THAT_ONE = phrase(f"{DAY}的?那[次天回场]")
 _A_DATE, _AN_HOUR = phrase("([0-9]{1,2})月([0-9]{1,2})日"), phrase("([0-9]{2}):[0-9]{2}")
-_WHICH_OF_ITS_DAYS = phrase("请问是(?:(?P<month>.{1,5}月)份?|(?P<week>下+)个?(?:周|星期|礼拜))的哪几天？")
-_ONLY_DAYS = phrase(f"{DAY}(?:{DAY}|{NUMBER}|{LENGTH}|[到至和跟、吧。])*")
+_WHICH_OF_ITS_DAYS = phrase(
+    "请问是(?:(?P<month>.{1,5}月)份?|(?P<week>下+)个?(?:周|星期|礼拜))的哪(?P<many>[0-9]+)天？"
+)
+_ONLY_DAYS = phrase(f"从?{DAY}(?:开始|起|{DAY}|{NUMBER}|{LENGTH}|[到至和跟、吧。])*")
 _QUOTED = phrase("“[^”]*”")
 _DONE = phrase("已(?:预告|改期|更[改正]|下达)|[^。]*(?:延期至|提醒您)")
 WHEN_IN_THE_EVENING = "晚上七点"
@@ -64,7 +66,8 @@ def _of_that_period(said: Said, asked: re.Match[str]) -> str:
     def in_full(day: re.Match[str]) -> str:
         return (asked["month" if said.marks.value(day[0]).day else "week"] or "") + day[0]
 
-    return said.marks.plain(re.sub(f"(?<![到至]|{DAY}){DAY}", in_full, said.text))
+    words = said.marks.plain(re.sub(f"(?<![到至]|{DAY}){DAY}", in_full, said.text))
+    return re.sub("(?:开始|起)[吧。]*$", f"起请{asked['many']}天", words)
 
 
 def _as_listed(said: Said, mark: str, shown: str) -> str:

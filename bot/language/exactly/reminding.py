@@ -42,7 +42,7 @@ _IN = phrase(f"({LENGTH})[之以]?后|[过等]({LENGTH})")
 def own_reminder(said: Said) -> Slots:
     """The time beside 提醒我, else any that is named."""
     asking = _ASKING.search(said.text)
-    asking = _ONE_TIME_AND_ANOTHER.match(said.text) or asking
+    asking = _before_another_time(said) or asking
     when = said.part(asking[0]) if asking is not None else said
     is_on_another_day = (
         _day(when) is not None and len(re.findall(DAY, said.text)) > 1 and said.has(_ONE_TIME_AND_ANOTHER)
@@ -64,6 +64,14 @@ def own_reminder(said: Said) -> Slots:
     rest = said.text.replace(asking[0], "", 1) if asking is not None else said.text
     note = "" if _ONLY_WHEN.fullmatch(rest) else note_of(said.part(rest))
     return {"date": day, "time": hour, "note": note or None}
+
+
+def _before_another_time(said: Said) -> re.Match[str] | None:
+    """Not 下午提醒我两点开会, where the usual hour of the afternoon is too late."""
+    found, then = _ONE_TIME_AND_ANOTHER.match(said.text), said.time()
+    if found is None or then is None or len(re.findall(DAY, said.text)) > 1:
+        return found
+    return found if (hour_of(said.part(found[0])) or "") < then.at else None
 
 
 def _this_evening(said: Said, hour: str) -> str:

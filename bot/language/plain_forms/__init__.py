@@ -1,8 +1,10 @@
 """What is told in parts, in any order, is put together before it is weighed [decision 165]."""
 
+from bot.language.marking.marks import MarkKind
 from bot.language.marking.said import Said
+from bot.language.phrase import phrase
 from bot.language.plain_forms.absence import as_one_stretch
-from bot.language.plain_forms.hours import with_whole_times
+from bot.language.plain_forms.hours import with_its_half_of_the_day, with_whole_times
 from bot.language.plain_forms.more_time import with_one_term
 from bot.language.plain_forms.talk import without_what_it_was_about
 from bot.language.plain_forms.titles import with_its_title_quoted
@@ -11,10 +13,13 @@ from bot.language.plain_forms.who_did import with_one_list
 
 LONGEST = 200
 """Characters. Pasted minutes have labels and lines to go by."""
-_WAYS = (
+_HAS_WORDS_TO_KEEP = phrase(
+    "(?<![接到刚])通知(?!了|我|大家[^，。：]{0,3}。?$)|转告|告诉|提醒|群发|[跟给和][^，。]{2,4}说(?:一[声下])?[：，](?!我)"
+)
+"""A notice, a reminder or a word for a colleague goes out as it was said."""
+_OF_A_BRANCHS_LIFE = (
     with_its_title_quoted,
     with_whole_times,
-    with_one_term,
     without_what_it_was_about,
     with_one_list,
     as_one_stretch,
@@ -25,6 +30,10 @@ _WAYS = (
 def in_plain_forms(said: Said) -> Said:
     if len(said.text) > LONGEST or "\n" in said.text:
         return said
-    for way in _WAYS:
+    said = with_its_half_of_the_day(said)
+    if _HAS_WORDS_TO_KEEP.search(said.words):
+        return said
+    may_be_a_finding = said.speaker.roles and said.marks.has(MarkKind.BRANCH) and not said.names_own_branch()
+    for way in () if may_be_a_finding else _OF_A_BRANCHS_LIFE:
         said = way(said)
-    return said
+    return with_one_term(said)

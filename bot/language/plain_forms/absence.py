@@ -23,12 +23,18 @@ _OF_ONE_SESSION = phrase(
 )
 _WHEN_HE_HEARD = phrase(f"{DAY}(?:{PART})?(?=[刚才]*(?:接到?|收到|得到)?(?:院里|庭里|领导)?的?通知)")
 _BEGINS = phrase(
-    f"[从自]?(?P<when>{DAY}|{PERIOD})(?:{PART}|{TIME})?(?P<onwards>开始|算?起(?![床不来诉草])|[以往]后)?"
+    f"[从自]?(?P<when>{DAY}|{PERIOD})(?P<hour>{PART}|{TIME})?(?P<onwards>开始|算?起(?![床不来诉草早飞个程])|[以往]后)?"
 )
 _HAS_BEGUN = phrase(
     "(?![^，。]*[要得该准打])(?:[^，。]{0,3}(?:摔|崴|扭|发.?烧|感冒|骨折|[做动住出]了)|(?:就|已经?)[^，。]{1,8}了|[^，。]{0,4}[住入]院[了的]|[做动住]的)"
 )
 _FALLS_ILL = phrase("摔|崴|扭|烧|感冒|骨折")
+_GOES_AWAY = phrase("出差|出发|培训|住院|手术|休|外地|老家|[飞走赴]|去(?!医院)")
+_LEADS_TO_AN_END = phrase(
+    f"(?:^|[，。；！ 我休待住走去假养]|出差|培训|住院|休息|卧床|办案|外地|老家|陪[护床]|开始|起|出发|{DAY}|{PERIOD})了?$|[去赴飞][^，。医]{{2,6}}$"
+)
+_FOLLOWS_AN_END = phrase(f"[了吧啊哈呢]?(?:$|[，。；！ 我请想帮特]|[年病事婚产]?假|期间|这|{EVENT})")
+_OF_ANOTHER_MATTER = phrase(f"谈|自学|志愿|党费|记录|名单|(?:[开上搞]|开展)了?{EVENT}|其[他余]|都到|全到")
 _SETS_OUT = phrase("就?(?:出发|走|动身)")
 _ONLY_ON_THAT_DAY = phrase(f"[的我想要得先]*(?:请个?[病事]?假(?![到至]|{LENGTH})|假|[来去]不了|参加不了)")
 _IS_AWAY_NOW = phrase("(?<!现)在|[院差假]了|[差假训院]中")
@@ -37,7 +43,7 @@ _TIME_OFF = phrase("[年婚产]休?假")
 _A_TIME = phrase(f"{DAY}|{PERIOD}")
 _LOOSE_PAUSES = phrase("(?<![^，。； ])[我去要得待住休]*[，； ]|[，； ]+$")
 _A_ROW_OF_WEEKDAYS = phrase(
-    f"({DAY})((?:[、和]?(?:{DAY}|{NUMBER}|[二三四五六]))+)(?![到至才回个点号])(?:这?{LENGTH})?"
+    f"({DAY})((?:[、和]?(?:{DAY}|{NUMBER}|[二三四五六]))+)(?:这?{LENGTH})?(?=$|[，。 请都休出去在要我有吧]|开[庭会]|培训|两天|{EVENT})"
 )
 
 
@@ -45,7 +51,7 @@ def as_one_stretch(said: Said) -> Said:
     """As it is unless leave is asked for, and every day that is named is its beginning or its end."""
     if "假" not in said.text or _OF_ONE_THAT_IS_FILED.search(said.words):
         return said
-    if not (asks_leave(said) or said.has(_TIME_OFF)):
+    if not (asks_leave(said) or said.has(_TIME_OFF)) or said.has(_OF_ANOTHER_MATTER):
         return said
     event = said.event()
     if TURNS.search(said.source) or len(re.findall(NAME, said.text)) > 1 or (event and event.on_friday):
@@ -97,8 +103,10 @@ def put_together(said: Said) -> Said:
 
 def end_told(said: Said, first: date) -> date | None:
     """In an answer to 请到哪一天, where a day alone is the last."""
-    if len(_A_TIME.findall(said.text)) > 1:
+    if len(_A_TIME.findall(said.text)) > 1 or ((begins := _BEGINS.search(said.text)) and begins["onwards"]):
         return None
+    if (period := said.first(PERIOD)) is not None:
+        said = said.part(said.mark_of(period.span(said.today, Tense.FUTURE)[1]))
     end = next(ends(said), None) or next(
         ends(said.part(f"到{''.join(re.findall(DAY, said.text)) or said.text}")), None
     )
@@ -107,18 +115,18 @@ def end_told(said: Said, first: date) -> date | None:
 
 
 def _is_his(said: Said, begins: re.Match[str] | None, end: End) -> bool:
-    """Not 他爸周四才回来, 孩子才上学三天; nor any beside 请一天假."""
+    """It opens its clause, or goes on from his being away: not 审限到周一, 同事周三才回来, 咳嗽一周."""
     before, _, behind = said.text.partition(end.words)
-    if re.search("(?:[请休]假?|一直)$", before):
+    if re.search("[请休]假?$", before):
         return True
     if any(not one.is_several_days for one in said.values(LENGTH)) or _OF_ANOTHER.search(before):
         return False
-    return not (
-        end.is_a_length
-        and begins
-        and begins["when"] in behind
-        and not (begins["onwards"] or _SETS_OUT.match(begins.string, begins.end()))
-    )
+    if not _LEADS_TO_AN_END.search(before) or not _FOLLOWS_AN_END.match(behind):
+        return False
+    if begins is None or begins["onwards"] or _SETS_OUT.match(begins.string, begins.end()):
+        return not (begins and begins["hour"] and end.last(said.today) is None)
+    is_of_some_hours = begins["hour"] and not _GOES_AWAY.search(before)
+    return not is_of_some_hours and not (end.is_a_length and begins["when"] in behind)
 
 
 def _go_together(said: Said, begins: re.Match[str] | None, told: Sequence[End]) -> bool:
@@ -132,7 +140,7 @@ def _go_together(said: Said, begins: re.Match[str] | None, told: Sequence[End]) 
     if _OF_ANOTHER.search(begins.string, 0, begins.start()) and "假" in begins.string[: begins.start()]:
         return False
     if not told:
-        return bool(begins["onwards"]) and said.length() is None
+        return bool(begins["onwards"]) and not (said.length() or said.event() or begins["hour"])
     if not begins["onwards"] and _ONLY_ON_THAT_DAY.match(
         said.text, said.text.find(begins[0]) + len(begins[0])
     ):

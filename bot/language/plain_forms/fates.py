@@ -19,14 +19,16 @@ class Fate(Enum):
 
 
 _FOR_A_WHILE = phrase(
-    "迟|[晚早](?!上)|才|先[走离]|中途|一半|一会|会[后前]|提前[走离]|不算|不计|列席|旁听|流动|好像|可能|上次|下次|不是"
+    "迟|[晚早](?!上)|才|先[走离]|中途|一半|一会|会[后前]|提前[走离]|[不别][算计记]|后(?:参加|[来到]的)|列席|旁听|流动|好像|可能|上次|下次|不是"
 )
 _CAME = phrase(
     "(?:^|，)[^，没未不想要说]*?"
-    f"(?:(?:也|又|就|还是|带病|坚持|赶回?来?|(?<=，))(?:[来到]了|来?参加了?)|完.{{1,2}}[赶过]来[了的]|(?:{FROM_AFAR})|电话参[加会]的?|(?<=这次)没缺席)"
+    f"(?:(?:也|又|就|后来|还是|带病|坚持|赶回?来?|(?<=，))(?:[来到]了|来?参加了?)|完.{{1,2}}[赶过]来[了的]|(?:{FROM_AFAR})|电话参[加会]的?|(?<=这次)没缺席)"
     "(?:，也?算[他她]?们?(?:到会?|参加|出席)了?)?$"
 )
-_HAD_NO_LEAVE = phrase("假(?:没有?|未)[批准]|没[批准][他她]?的?假|(?:算|记|按)[他她]?(?:缺席|缺勤|旷)")
+_HAD_NO_LEAVE = phrase(
+    "假(?:没有?|未)[批准]|没[批准][他她]?的?假|(?<![不别要能])(?:算|记|按)[他她]?(?:缺席|缺勤|旷)"
+)
 _IS_DECIDED = phrase("[批准撤销]|同意|取消|驳回|补学|要")
 _GAVE_NO_WORD = phrase("电话(?:打不通|不接|没接)|没出现|不知道?去哪|(?:没|未)(?:有?请假|打招呼)|无故")
 _HAD_LEAVE = phrase(
@@ -43,6 +45,10 @@ _HAS_GONE = phrase("^[都也]?(?:因|去|在|到|外出|陪|被|约)|去了$")
 _LIKE_THE_LAST = phrase(
     "(?:也?(?:[跟和陪随][他她着]们?)(?:一[起块同]儿?)?去[的了]?|一[起块同]儿?去[的了]|也在那[儿里边]?|[同随]行)(?:，都?请了?假了?)?"
 )
+_TELLS_WHERE = phrase(
+    f"[都也正还]?(?:因|去|在|到|外出|陪|被(?!评|表|推)|约|回|抽|下|人在|身体|跟班|(?:参加|开|做|有个?|接待)?{ERRAND}(?:去了)?$|开家长会|.*去了$)"
+)
+"""Not 讲巡视工作条例, 获评调解能手."""
 _HAS_A_PART = phrase(away.PART_PLAYED)
 
 
@@ -67,4 +73,4 @@ def fate(words: str) -> Fate | None:
         return None if "假" in words else Fate.SPOKE
     if _HAD_LEAVE.search(words) or (is_elsewhere and not_there):
         return Fate.EXCUSED
-    return Fate.ELSEWHERE if is_elsewhere else None
+    return Fate.ELSEWHERE if is_elsewhere and _TELLS_WHERE.match(words) else None

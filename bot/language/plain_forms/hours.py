@@ -1,6 +1,7 @@
 """明天下午提醒我，四点; 改到第二天上午: a time that is told in two places is put in one [decision 165]."""
 
 import re
+from collections.abc import Callable
 from dataclasses import replace
 
 from bot.language.marking.marks import DAY, EVENT, LENGTH, PART, TIME, MarkKind
@@ -23,20 +24,18 @@ _TO_THE_DAY_BESIDE = phrase(f"{_MOVES}(?:(?P<later>第二天|次日|后一天)|�
 _ON_THAT_DAY = phrase(f"^([^{DAY[1:-1]}]*{_MOVES})({DAY})(?={TIME})")
 
 
+def with_its_half_of_the_day(said: Said) -> Said:
+    return _put(_put(said, _HOUR_BEHIND, _in_that_part), _REMINDED_BEFORE, _on_the_same_evening)
+
+
 def with_whole_times(said: Said) -> Said:
-    if _TO_THE_DAY_BESIDE.search(said.words):
-        said = _by_one_day(said)
-    if not said.marks.has(MarkKind.TIME):
-        return said
-    for pattern, way in (
-        (_HOUR_BEHIND, _in_that_part),
-        (_REMINDED_BEFORE, _on_the_same_evening),
-        (_TWO_SITTINGS, _in_all),
-        (_ON_THAT_DAY, _on_its_own_day),
-    ):
-        if (found := pattern.search(said.text)) and (words := way(said, found)):
-            said = said.part(said.text.replace(found[0], words))
-    return said
+    return _put(_put(_by_one_day(said), _TWO_SITTINGS, _in_all), _ON_THAT_DAY, _on_its_own_day)
+
+
+def _put(said: Said, pattern: re.Pattern[str], way: Callable[[Said, re.Match[str]], str]) -> Said:
+    found = pattern.search(said.text) if said.marks.has(MarkKind.TIME) else None
+    words = way(said, found) if found else ""
+    return said.part(said.text.replace(found[0], words)) if found and words else said
 
 
 def _in_the_evening(said: Said, mark: str) -> str:
@@ -50,10 +49,11 @@ def _in_that_part(said: Said, found: re.Match[str]) -> str:
     is_evening, reminds = "晚" in said.marks.plain(found["part"]), "提醒我" in found["deed"]
     if not is_a_bare_hour(said.marks.plain(found["hour"])) or not (reminds or (is_evening and said.event())):
         return ""
-    if reminds and found[0].endswith("开始"):
-        return ""  # the hour of what he is reminded of
     if is_evening:
         return _in_the_evening(said, found["hour"]) + found["deed"]
+    is_in_it = (said.marks.value(found["hour"]).at >= "12") is ("下午" in said.marks.plain(found["part"]))
+    if found[0].endswith("开始") or not is_in_it:
+        return ""  # the hour of what he is reminded of
     return (
         said.marks.put(MarkKind.TIME, said.marks.value(found["hour"]), found["part"] + found["hour"])
         + found["deed"]

@@ -11,7 +11,7 @@ _ITS_OCCASION = phrase(
     f"^({NAME}){DAY}{_WHAT_HE_DID}(?:{EVENT}|了)*，(我?(?:刚才?|刚刚|已经?)[找和跟与])[他她](?=谈)"
 )
 _ON_ACCOUNT_OF = phrase(
-    f"(?:就|针对){_WORDS}{{2,14}}(?:原因|问题|的事|一事)(?=[找和跟与]{NAME}[^，。]{{0,3}}谈)"
+    f"(?:就(?![在是])|针对)(?![^，。]*因为){_WORDS}{{2,14}}(?:原因|问题|的事|一事)(?=[找和跟与]{NAME}[^，。]{{0,3}}谈)"
 )
 _OF_WHAT = phrase(
     f"([找和跟与]{NAME}谈(?:了谈|了?[心话]了?))"
@@ -20,7 +20,7 @@ _OF_WHAT = phrase(
 
 
 def without_what_it_was_about(said: Said) -> Said:
-    if "谈" not in said.text or "提醒我" in said.text:
+    if "谈" not in said.text:
         return said
     text = _ON_ACCOUNT_OF.sub("", _ITS_OCCASION.sub(r"\2\1", said.text))
     return said.part(_OF_WHAT.sub(r"\1", text))

@@ -16,7 +16,9 @@ from bot.language.slots.headcount import EVERYONE
 _WAS_HELD = phrase(
     f"(?:[开上搞办讲]|开展|组织|举行)[了的完过](?:[个次场堂]|{NUMBER})*{EVENT}|{EVENT}已?经?[开上搞][了完过的]|[应实]到|其[他余]|[都全均]部?(?:到|参加)|主持|记录人|{AFAR}参[加会]|{EVENT}[，：]?(?:现场|线下)"
 )
-_IS_NO_REPORT = phrase("通知(?!了)|提醒|转告|告诉|[？吗呢]|算不算|怎么|如果|要是|更正|检查发现|[明后]天|下周")
+_IS_NO_REPORT = phrase(
+    "通知大家|[？吗呢]|算不算|怎么|如果|要是|更正|不变|党日.*(?:普法|走访|宣讲)|检查发现|[明后]天|下周"
+)
 _ROW = f"(?:{NAME}|我(?!们))(?:同志)?(?:[、和跟与]?{NAME}(?:同志)?){{0,16}}+"
 _WORDS = f"[^，。；：、（） {NAME[1:-1]}]"
 _AFTER_ANOTHER = phrase(f"^({DAY}(?:{PART})?){EVENT}之?后(?=开了{EVENT}(?!.*{NUMBER}[个场]会))")
@@ -102,13 +104,15 @@ def _is_all_that_is_said(said: Said, found: re.Match[str]) -> bool:
 def _is_left_out(said: Said, found: re.Match[str], his: Fate | None, words: str) -> bool:
     """Who spoke stays, for his topic or his part; but not 分享了驻村体会, which sounds like a reason."""
     rest = said.part(said.text.replace(found[0], ""))
-    if rest.has(_COUNTS_THE_OTHERS) or not (rest.has(_TELLS_WHO_WAS_AWAY) or rest.has(EVERYONE)):
-        return False
+    is_whole = (rest.has(_IS_TOLD_ANEW) and rest.has(_TELLS_WHO_WAS_AWAY)) or rest.has(EVERYONE)
+    if rest.has(_COUNTS_THE_OTHERS) or not is_whole:
+        return False  # it may put a record right, which has him down as away
     if found["but"] in ("就", "只有") or rest.has(_THE_REST_WERE_AWAY):
         return False
     return his is Fate.CAME or (words.endswith(("体会", "心得", "拍照")) and not words.startswith("讲"))
 
 
+_IS_TOLD_ANEW = phrase(f"[开上搞展]了{EVENT}|其[他余]|只有|就{NAME}")
 _THE_REST_WERE_AWAY = phrase("(?:其[他余]|别[的人]|剩下)[^，。]{0,5}(?:[没未缺假]|出差|开庭)")
 
 

@@ -3,13 +3,13 @@
 import re
 from collections.abc import Callable, Iterable, Sequence
 
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, MarkKind
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TURNS
 from bot.language.phrase import phrase
 from bot.language.plain_forms.each_one import ONE, ROW, Entry, Predicates
 
-_IS_NO_REPORT = phrase("[？吗谁哪]|怎么|通知|提醒|催|转告|告诉|撤|去掉|删|加上|漏|改成|如果|要是")
+_IS_NO_REPORT = phrase("[？吗谁哪]|怎么|催|撤|去掉|删|加上|漏|改成|如果|要是")
 _SIGNS = f"签(?:上|(?:一|{NUMBER})?下到?|个?到)吧?"
 _OF_A_TALK = Predicates("谈|聊")
 _OF_A_SERVICE = Predicates("去|来|到|参加")
@@ -65,6 +65,10 @@ def _of_talks(said: Said) -> str:
     talks = {at: _A_TALK.fullmatch(one.text) for at, one in enumerate(told) if not one.who}
     if len(talks) == len(told) or 0 not in talks or any("我" in one.who for one in told):
         return ""
+    if any(one.did and re.search("跟|和.谈", one.text) for one in told):
+        return ""  # 赵磊跟高翔谈的
+    if not _those_who_did(told) and len(set(said.known())) < len(said.known()):
+        return ""  # what is said of him may be what they talked of
     clauses = []
     for (at, talk), end in zip(talks.items(), [*list(talks)[1:], len(told)], strict=True):
         beside = told[at + 1 : end]
@@ -89,8 +93,8 @@ def _of_a_service(said: Said) -> str:
     rest = frame.replace(subject[1], "", 1) if subject else frame
     if not named or re.search(ONE, rest) or _MAY_BE_OF_MORE.search(rest):
         return ""
-    if any(len(re.findall(kind, rest)) > 1 for kind in (DAY, LENGTH)):
-        return ""
+    if len(re.findall(DAY, rest)) > 1 or len(re.findall(LENGTH, rest)) != 1:
+        return ""  # of two; or, without its length, of one that is recorded
     went = [one for one in named if one.did]
     if not subject and not went and said.speaker.offices:
         return ""  # all the others may have gone
@@ -123,19 +127,21 @@ _OF_THE_NEXT_MONTH = phrase(f"(?<=齐了，)({PERIOD})的({ROW})(?:还欠着|说
 
 def _of_dues(said: Said) -> str:
     """Who has paid after all is not named; a month that is still being collected is not recorded."""
-    if not said.has(_ARE_COMPLETE):
+    if not said.has(_ARE_COMPLETE) or said.marks.has(MarkKind.EVENT):
         return ""
     rest = _STILL_OPEN.sub("", said.text).rstrip("，")
     if rest != said.text and re.match(_OF_A_MONTH, rest):
         return re.sub(_OF_A_MONTH, f"{rest[0]}党费", rest, count=1)
     if said.has(_OF_THE_NEXT_MONTH):
         return _OF_THE_NEXT_MONTH.sub(r"\1党费还差\2没交", said.text)
+    if re.search("(?:[昨前今]天|上.{1,2})[交补](?:[，。]|$)", said.words):
+        return ""
     told = _OF_DUES.entries(_NAMES_BEHIND_THEM.sub("，", said.text))
     frame = "，".join(one.text for one in told if not one.who)
     if not any(one.who for one in told) or re.search(f"{ONE}|{NUMBER}|{PERIOD}.*{PERIOD}", frame):
         return ""
     owing = [mark for one in told if not one.did for mark in one.who]
-    if len(set(said.known())) < len(said.known()):
+    if len(set(said.known())) < len(said.known()) or not _ARE_COMPLETE.search(frame):
         return ""
     return f"{frame}，{'、'.join(owing)}没交" if owing else re.sub("，?其[他余]的?人?(?=都)", "", frame)
 

@@ -10,7 +10,7 @@ from bot.language.intents import Choice, Intent, Reading
 from bot.language.marking import away
 from bot.language.marking.days import Tense, nearest_weekday
 from bot.language.marking.events import EventSaid
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.said import FRIDAY, Said, reading
 from bot.language.marking.turns import TAKES_BACK
 from bot.language.phrase import phrase
@@ -311,10 +311,11 @@ def leave(said: Said) -> Reading:
         reason=_last_reason(said),
     )
     if "date" not in asked.slots and "from" not in asked.slots and not unknown:
-        if (period := re.search(PERIOD, said.text)) and any(
-            one.is_several_days for one in said.values(LENGTH)
-        ):
-            said.ask(f"请问是{said.plain(period[0])}的哪几天？")
+        period, length = re.search(PERIOD, said.text), said.length()
+        if period and length and length.is_several_days:
+            said.ask(
+                f"请问是{said.plain(period[0])}的哪{length.days or length.workdays}天？请说从哪天到哪天。"
+            )
         said.ask(_from_when(), _next_session(said, event), lacks="date" if event is not None else "")
     if (first := slots.get("from")) and "to" not in slots:
         said.ask(
@@ -327,7 +328,7 @@ def leave(said: Said) -> Reading:
 def _usual_ends(first: date) -> list[Choice]:
     return [
         Choice(f"先请{words}", {"from": str(first), "to": str(first + timedelta(days=days - 1))})
-        for words, days in (("一周", 7), ("两周", 14), ("一个月", 30))
+        for words, days in (("一天", 1), ("一周", 7), ("两周", 14), ("一个月", 30))
     ]
 
 
