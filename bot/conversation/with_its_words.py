@@ -42,7 +42,8 @@ def step_with_its_words(message: Message, alone: Understanding, work: Work) -> t
     ):
         return ()
     fitting = list(filter(may_be_taken(message, step), cases))
-    if any(one != case for one in by_words("，".join(told.others), fitting, least=2)):
+    is_its_reason = told.says_no and told.has_only_a_reason
+    if not is_its_reason and any(one != case for one in by_words("，".join(told.others), fitting, least=2)):
         return ()
     step = Reading(step.intent, {**step.slots, "item": int(told.number), "note": told.words})
     held = [one for one in alone.readings if one.intent is Intent.LOG_MEETING and alone.asked is None]

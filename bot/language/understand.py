@@ -54,6 +54,7 @@ from bot.language.marking.said import Said, reading
 from bot.language.marking.subjects import Subjects
 from bot.language.phrase import phrase
 from bot.language.plain_forms import in_plain_forms
+from bot.language.plain_forms.likewise import each_in_full
 from bot.language.pruning.abridging import abridged, for_a_card
 from bot.language.pruning.day_by_day import day_by_day
 from bot.language.pruning.letter import its_body, without_formulas
@@ -133,6 +134,7 @@ class Reader:
 
     def _as_no_letter(self, text: str, speaker: Person, at: datetime) -> str:
         """Its body, where that is a matter. In a verdict, who is named may be the one that it is of."""
+        text = each_in_full(text, speaker)
         impersonal = without_formulas(text)
         body = its_body(
             impersonal, speaker, at.date(), lambda: self._roster.members(speaker.branch, at.date())

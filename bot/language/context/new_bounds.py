@@ -128,5 +128,4 @@ def _nearest(said: Said, day: Day, start: date) -> date | None:
 
 
 def _not_before(said: Said, day: Day, first: date) -> date | None:
-    is_bare = day.week is None and day.month is None and day.month_shift is None and (day.day or day.weekday)
-    return day.on(max(first, said.today) if is_bare else said.today, Tense.FUTURE, said.calendar)
+    return day.not_before(max(first, said.today), said.today, said.calendar)

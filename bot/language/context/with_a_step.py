@@ -22,7 +22,7 @@ _SAYS_ONLY_THAT = phrase(
     "|请|麻烦|烦请|[你您]们?|领导|予以|帮我|给|验收|销号|审[核批]|批准|查收|知悉|谢谢|辛苦|提?交(?![上到给])|[报交]上去|申请|可以)*"
 )
 _ONLY_SAYS_NO = phrase(
-    "(?:先|暂时?|还是?|这次|我)*(?:退回去?|打回去?|不予?通过|不能(?:通?过|销号?)(?!吧)|不合格|不同意延期|不延|延期不(?:同意|批))[吧了]?"
+    "(?:先|暂时?|还是?|这次|我|验收)*(?:退回去?|打回去?|不予?通过|不能(?:通?过|销号?)(?!吧)|不合格|不同意延期|不延|延期不(?:同意|批))[吧了]?"
 )
 _ONLY_ASKS = phrase(
     "(?:我们?|支部|想|要|需要|申请|同意|提出?|有)*(?:异议|延期?(?:[到至][^，。]{2,8}|[^，。]{1,3}[天周月])?)[吧了]?"
@@ -40,6 +40,7 @@ _GRUMBLES = phrase(
 _FOR_A_COLLEAGUE = phrase(
     "[你再请]?(?:告诉|通知|[让叫]|[跟和].{2,3}[说讲]一?[声下]|批准|同意|不同意|申请延期)"
 )
+_WHAT_LACKS = phrase("(?!.*(?:[也那]|通过|退回|问题|的[不没]))[^，]*[没未缺][^，]+")
 _LABEL = phrase("^(?:理由|原因)[是：]+|^因为")
 
 
@@ -59,6 +60,11 @@ class WithAStep:
     @property
     def says_no(self) -> bool:
         return _ONLY_SAYS_NO.fullmatch(self.first) is not None
+
+    @property
+    def has_only_a_reason(self) -> bool:
+        """One clause that says what lacks, whichever other problem has such words."""
+        return len(self.others) == 1 and _WHAT_LACKS.fullmatch(self.others[0]) is not None
 
     @property
     def says_only_the_step(self) -> bool:
@@ -105,11 +111,14 @@ def its_own_words(words: str) -> str:
 _BY_ITS_LABEL = phrase("^问题([0-9]{1,3})(?=已|申请|整改|改好|退回)")
 _A_BARE_NUMBER = phrase("[，、][0-9]{1,2}(?:申请|延|[也还已没改])")
 _ITS_WORDS_FIRST = phrase(
-    "(?P<words>(?![^，]*(?:[这那][个条项]|[也都我你您]|如果|要是|开了|支部|问题|假|谈|通过|销号|可以|同意|退|延|收到|[改弄办][好完]|完成|报告|好，))[^，。；？ 0-9号]{5,24})，"
-    "(?P<step>[0-9]{1,3}号(?:改好了|已整改|整改完[成了]+|申请延期[^，。]{2,8}|退回))。?"
+    "(?P<words>(?![^，]*(?:[这那][个条项]|[也都我你您]|如果|要是|开了|支部(?!工作)|问题|假|谈|通过|销号|可以|同意|退|延|收到|[改弄办][好完]|完成|报告|好，))[^，。；？ 0-9号]{5,24})，"
+    "(?P<step>(?:[0-9]{1,3}号|第[0-9]{1,3}条)(?:改好了|已整改|整改完[成了]+|申请延期[^，。]{2,8}|退回))。?"
+)
+_ITS_PLEA_LAST = phrase(
+    "(?P<which>[0-9]{1,3}号)问题(?P<words>(?:已[通提]|指定|排查|开展)[^。；？ 号]{3,24})，(?:请验收|申请销号)。?"
 )
 _ITS_NO_LAST = phrase(
-    "(?P<which>[0-9]{1,3}号)的?(?P<words>(?!.*(?:延|异议|通过))[^，。；？ 号]*[不没未缺太仍依][^，。；？ 号]{1,12})，(?:退回|打回)(?P<more>重[新做报][^，。]{0,4})?。?"
+    "(?P<which>[0-9]{1,3}号)的?(?P<words>(?!.*(?:延|异议|通过))[^，。；？ 号]*[不没未缺太仍依][^，。；？ 号]{1,12})，(?:退回|打回)去?(?P<more>重[新做报][^，。]{0,4})?。?"
 )
 
 
@@ -117,11 +126,13 @@ def _step_first(words: str) -> str:
     """换了新的展板，2号改好了; 5号照片看不清，退回"""
     if found := _ITS_WORDS_FIRST.fullmatch(words):
         return f"{found['step']}，{found['words']}"
+    if (found := _ITS_PLEA_LAST.fullmatch(words)) and not _NOT_YET.search(found["words"].replace("负责", "")):
+        return f"{found['which']}改好了，{found['words']}"
     if found := _ITS_NO_LAST.fullmatch(words):
         return "，".join(filter(None, (f"{found['which']}退回", found["words"], found["more"])))
     return (
         _BY_ITS_LABEL.sub(r"\1号", words)
-        if words.count("问题") == 1 and not _A_BARE_NUMBER.search(words)
+        if words.replace("类似问题", "").count("问题") == 1 and not _A_BARE_NUMBER.search(words)
         else words
     )
 

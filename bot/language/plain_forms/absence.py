@@ -9,7 +9,7 @@ from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, P
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TURNS
 from bot.language.phrase import phrase
-from bot.language.plain_forms.ends import End, ends
+from bot.language.plain_forms.ends import Ending, ends
 from bot.language.slots.leave_days import FARTHEST, JUST_BEGUN, NOT_THAT_LONG, OPEN_END, RANGE
 from bot.language.slots.leave_words import asks_leave
 from bot.language.weighed.not_done import KIN, PARTIES
@@ -114,7 +114,7 @@ def end_told(said: Said, first: date) -> date | None:
     return last if last and last >= first else None
 
 
-def _is_his(said: Said, begins: re.Match[str] | None, end: End) -> bool:
+def _is_his(said: Said, begins: re.Match[str] | None, end: Ending) -> bool:
     """It opens its clause, or goes on from his being away: not 审限到周一, 同事周三才回来, 咳嗽一周."""
     before, _, behind = said.text.partition(end.words)
     if re.search("[请休]假?$", before):
@@ -129,7 +129,7 @@ def _is_his(said: Said, begins: re.Match[str] | None, end: End) -> bool:
     return not is_of_some_hours and not (end.is_a_length and begins["when"] in behind)
 
 
-def _go_together(said: Said, begins: re.Match[str] | None, told: Sequence[End]) -> bool:
+def _go_together(said: Said, begins: re.Match[str] | None, told: Sequence[Ending]) -> bool:
     """Not 明天请假，下周一回来上班, which asks for one day; nor 下周请两天假, which does not say which."""
     if begins is None:
         return (
@@ -154,7 +154,7 @@ def _go_together(said: Said, begins: re.Match[str] | None, told: Sequence[End]) 
     )
 
 
-def _first_day(said: Said, begins: re.Match[str], told: Sequence[End]) -> tuple[date | None, bool]:
+def _first_day(said: Said, begins: re.Match[str], told: Sequence[Ending]) -> tuple[date | None, bool]:
     """And whether it was taken for the one that has been: 周一就住院了; 14号开始, said on the 17th."""
     when: Day | DaySpan = said.marks.value(begins["when"])
     if isinstance(when, DaySpan):

@@ -42,7 +42,7 @@ _NOT_KNOWN = phrase(
 
 
 @dataclass(frozen=True, slots=True)
-class End:
+class Ending:
     """`last` is the last day away, from the first; None where it is left open."""
 
     words: str
@@ -51,7 +51,7 @@ class End:
     is_worked_out: bool = False
 
 
-def ends(said: Said) -> Iterator[End]:
+def ends(said: Said) -> Iterator[Ending]:
     """All that are told, each in its own words; a day before a length."""
     text = said.text
     for pattern, way in _WAYS:
@@ -66,20 +66,16 @@ def _before_work(found: re.Match[str], day: date | None) -> date | None:
     return day - ONE_DAY if day and found.groupdict().get("at_work") else day
 
 
-def _on_a_day(said: Said, found: re.Match[str]) -> End:
+def _on_a_day(said: Said, found: re.Match[str]) -> Ending:
     day: Day = said.marks.value(found["day"])
     if day.shift and said.marks.plain(found["day"]).endswith("后"):
         return _so_much_later(said, found, day.shift)
-    return End(found[0], lambda first: _before_work(found, not_before(said, day, first)))
+    return Ending(
+        found[0], lambda first: _before_work(found, day.not_before(first, said.today, said.calendar))
+    )
 
 
-def not_before(said: Said, day: Day, first: date) -> date | None:
-    """周五, 3号: the nearest from the beginning on. 明天, 下个月3号 are seen from today."""
-    is_from_there = day.is_bare or (day.month is not None and day.year_shift is None)
-    return day.on(first if is_from_there else said.today, Tense.FUTURE, said.calendar)
-
-
-def _back_in(said: Said, found: re.Match[str]) -> End | None:
+def _back_in(said: Said, found: re.Match[str]) -> Ending | None:
     if found["length"]:
         days = said.marks.value(found["length"]).days
     else:
@@ -88,9 +84,9 @@ def _back_in(said: Said, found: re.Match[str]) -> End | None:
     return _so_much_later(said, found, days) if days in range(1, 366) else None
 
 
-def _so_much_later(said: Said, found: re.Match[str], days: int) -> End:
+def _so_much_later(said: Said, found: re.Match[str], days: int) -> Ending:
     later = timedelta(days=days)
-    return End(
+    return Ending(
         found[0], lambda first: _before_work(found, max(first, said.today) + later), is_worked_out=True
     )
 
@@ -101,22 +97,22 @@ def at_work_again(said: Said, found: re.Match[str]) -> date | None:
     return day.on(said.today, Tense.FUTURE, said.calendar)
 
 
-def _after_a_holiday(said: Said, found: re.Match[str]) -> End:
+def _after_a_holiday(said: Said, found: re.Match[str]) -> Ending:
     day = at_work_again(said, found)
-    return End(found[0], lambda _: day and day - ONE_DAY, is_worked_out=True)
+    return Ending(found[0], lambda _: day and day - ONE_DAY, is_worked_out=True)
 
 
-def _so_long(said: Said, found: re.Match[str]) -> End | None:
+def _so_long(said: Said, found: re.Match[str]) -> Ending | None:
     length = said.marks.value(found["length"])
     last = partial(length.last_day, calendar=said.calendar)
-    return End(found[0], last, is_a_length=True) if length.is_several_days else None
+    return Ending(found[0], last, is_a_length=True) if length.is_several_days else None
 
 
-def _left_open(_: Said, found: re.Match[str]) -> End:
-    return End(found[0], lambda _: None)
+def _left_open(_: Said, found: re.Match[str]) -> Ending:
+    return Ending(found[0], lambda _: None)
 
 
-_WAYS: tuple[tuple[re.Pattern[str], Callable[[Said, re.Match[str]], End | None]], ...] = (
+_WAYS: tuple[tuple[re.Pattern[str], Callable[[Said, re.Match[str]], Ending | None]], ...] = (
     (_IS_BACK, _on_a_day),
     (_UNTIL_A_DAY, _on_a_day),
     (_BACK_IN, _back_in),

@@ -298,8 +298,4 @@ _ALL_OF_IT = phrase("整|全|都|一直|期间")
 
 def _after(said: Said, last: Day, first: date | None) -> date | None:
     """The end of a range: the nearest such day not before its beginning."""
-    if first is None:
-        return None
-    if (last.weekday is not None and last.week is None) or last.day is not None:
-        return last.on(first, Tense.FUTURE, said.calendar)
-    return said.resolve(last, Tense.FUTURE)
+    return first and last.not_before(first, said.today, said.calendar)
