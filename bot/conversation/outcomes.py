@@ -34,6 +34,8 @@ def told(message: Message) -> Slots:
     points = () if message.slots.get("event") in OF_CRITICISM else found.points
     first = _first_of_an_agenda(topic, found.topics)
     more = [one for one in found.topics if one not in first and first not in one]
+    if message.answers and topic not in message.said:
+        more = more[1:] if more[:1] == [*found.topics[:1]] else more  # the first has been put right
     slots = {"more_topics": more, "points": list(points), "resolutions": list(found.resolutions)}
     new: dict[str, object] = {
         name: texts for name, texts in slots.items() if texts and name not in message.slots

@@ -11,6 +11,7 @@ from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import EXCUSED
 from bot.conversation.own_record import last_of_its_kind, named_by_its_day, record_shown
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
 from bot.domain.activity import Activity, Presence, State, due_people
 from bot.language.cards import on_record, roll
@@ -184,6 +185,13 @@ def _is_of_another_kind(said: Said, record: Logged) -> bool:
 
 def _may_be_of_a_plan(message: Message, said: Said, record: Logged, slots: Slots, work: Work) -> bool:
     """An hour or a room, said of no day, while such a meeting is announced."""
+    is_unnamed = not record.just and said.event() is None and not has_been(said)
+    if (
+        is_unnamed
+        and slots.keys() <= {"time", "place", "topic"}
+        and shown_last(message, work).startswith("已预告")
+    ):
+        return not said.names_a_day() or (said.glance(Tense.FUTURE) or message.today) > message.today
     if record.just or not slots.keys() <= {"time", "place"} or said.names_a_day() or has_been(said):
         return False
     return his_plans.may_be_meant(message, said, work)

@@ -4,12 +4,32 @@ from dataclasses import replace
 
 from bot.conversation.hearing import Heard, Listener
 from bot.conversation.last_exchange import FRESH
-from bot.language.context import near_it
+from bot.language.context import by_the_card, near_it
 from bot.language.context.subject import catchwords
 from bot.store.work import Work
 
 
-def with_its_month(heard: Heard, listener: Listener, work: Work) -> Heard:
+def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
+    for way in (_with_its_month, _with_its_labels, _with_its_branch):
+        heard = way(heard, listener, work)
+    return heard
+
+
+def _with_its_labels(heard: Heard, listener: Listener, work: Work) -> Heard:
+    """By the card that was shown last, or that has just had its yes [decision 168]."""
+    incoming = heard.incoming
+    if heard.speaker is None or incoming.tap or incoming.quoted or not by_the_card.may_be_one(heard.text):
+        return heard
+    shown = [one for one, _ in work.inbox.answers(str(incoming.address), incoming.at - FRESH, 2)]
+    is_done = bool(shown) and by_the_card.is_its_receipt(shown[0].text, shown[-1].text)
+    if not shown or (card := shown[-1 if is_done else 0]).card is None:
+        return heard
+    said = listener.reader(heard.roster).marked(heard.text, heard.speaker, incoming.at)
+    words = by_the_card.with_its_labels(said, card.text)
+    return listener.hear(replace(incoming, text=words), heard.roster) if words else heard
+
+
+def _with_its_month(heard: Heard, listener: Listener, work: Work) -> Heard:
     incoming = heard.incoming
     if heard.speaker is None or incoming.tap or incoming.quoted or not near_it.may_leave_it_out(heard.text):
         return heard
@@ -21,7 +41,7 @@ def with_its_month(heard: Heard, listener: Listener, work: Work) -> Heard:
     return listener.hear(replace(incoming, text=words), heard.roster) if words else heard
 
 
-def with_its_branch(heard: Heard, listener: Listener, work: Work) -> Heard:
+def _with_its_branch(heard: Heard, listener: Listener, work: Work) -> Heard:
     """Catchwords of somebody of the organ [decision 163]."""
     incoming, by = heard.incoming, heard.speaker
     if by is None or not by.roles or not catchwords.may_be_some(heard.typed):

@@ -72,7 +72,7 @@ from bot.conversation.router import Message, Router
 from bot.conversation.scene import takes_back
 from bot.conversation.second_try import or_rather
 from bot.conversation.settled import is_as_before, what_comes_of_it
-from bot.conversation.spelt_out import with_its_branch, with_its_month
+from bot.conversation.spelt_out import spelt_out
 from bot.conversation.those_shown import of_those_shown
 from bot.conversation.to_what_waits import what_it_is_to_it
 from bot.domain.people import Person, Roster
@@ -121,7 +121,7 @@ class Dialogue:
         Raises:
             MustWrite: it may not, and the scene made more of a question than its words showed.
         """
-        heard = with_its_branch(with_its_month(heard, self._listener, work), self._listener, work)
+        heard = spelt_out(heard, self._listener, work)
         if not heard.typed:
             return self._turn(heard, work, may_write=may_write)
         return or_as_typed(heard, work, self._turn, self._listener, may_write=may_write)

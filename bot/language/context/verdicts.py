@@ -182,7 +182,7 @@ def of_all(said: Said) -> bool:
 
 
 _SAYS_ONLY_THAT = phrase(
-    f"(?:{_LITTLE}|看|验收|编号[-0-9A-Z抽]+|退回去?|打回|补|不成立|同意|通过|不|再|他|她|让|把|重交|重报|材料|照片|还|算了|太|延期?|暂时?|目前|现在|只[能好]|所以|因此)*"
+    f"(?!.*不全)(?:{_LITTLE}|看|验收|编号[-0-9A-Z抽]+|退回去?|打回|补|不成立|同意|通过|不|再|他|她|让|把|重交|重报|材料|照片|还|算了|太|延期?|暂时?|目前|现在|只[能好]|所以|因此)*"
 )
 
 
@@ -200,7 +200,7 @@ def reason(said: Said) -> str:
 
 
 _ONLY_DENIES = phrase(f"(?:.{{1,6}}支部|.{{1,3}}号)?(?:的|异议|延期|申请|问题|整改)*{_DENIED.pattern}了?")
-_SAYS_WHICH = phrase(".{1,4}的|.{1,6}[那这][个条]")
+_SAYS_WHICH = phrase(".{1,4}的|.{1,6}[那这][个条]|.{1,5}支部的?整改(?:验收)?(?:不合格)?")
 """十三支部的, 电视机那个: so short a clause only says which is meant."""
 OF_ITS_OWN = 8
 """老孟的不成立: so short a clause says little but the verdict."""

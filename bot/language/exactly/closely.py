@@ -18,7 +18,7 @@ from bot.language.exactly.gists import WHO_LOGS, has_gist, may_have_one, refined
 from bot.language.exactly.in_order import without_praise
 from bot.language.exactly.in_the_first import without_what_is_in_it
 from bot.language.exactly.kernel import by_its_kernel
-from bot.language.exactly.named_at_all import names_its_subject, without_unnamed_dues
+from bot.language.exactly.named_at_all import loses_its_words, names_its_subject, without_unnamed_dues
 from bot.language.exactly.narrowing import may_be_narrowed, narrowed
 from bot.language.exactly.no_such_branch import of_no_such_branch
 from bot.language.exactly.not_his_own import MAY_BE_FOR_OTHERS, not_his_own
@@ -193,6 +193,7 @@ class Closely:
     def _one(self, text: str, read: Understanding) -> Understanding:
         read = without_unnamed_dues(text, read)
         exact = refined(self.whole(text), read) if may_have_one(text, read) else read
+        exact = read if loses_its_words(text, read, exact) else exact
         fitting = (one for one in (exact, read) if names_its_subject(text, one))
         found = next(fitting, Understanding((Reading(Intent.OTHER),)))
         if found.readings[0].intent in _AS_READ:

@@ -25,3 +25,17 @@ def without_unnamed_dues(text: str, read: Understanding) -> Understanding:
     others = tuple(one for one in read.readings if one.intent is not Intent.LOG_DUES)
     is_named = len(others) in (0, len(read.readings)) or own_words(Intent.LOG_DUES).at_all.search(text)
     return read if is_named else Understanding(others, read.asked)
+
+
+_GIVES_A_TOPIC, _FINDS = (
+    phrase("(?:[主议]题|题目)(?:[改换][成为]|是)"),
+    phrase("^(?!.*(?:完|没有?问题)).*检查发现"),
+)
+
+
+def loses_its_words(text: str, read: Understanding, exact: Understanding) -> bool:
+    """议题改成明年工作计划 asks for no plan; 检查发现… tells more than that he has been there."""
+    intents, gist = {one.intent for one in read.readings}, exact.readings[0].slots.get(GIST)
+    if intents == {Intent.AMEND} and gist == "beyond":
+        return _GIVES_A_TOPIC.search(text) is not None
+    return intents == {Intent.ADD_FINDING} and gist == "inspected" and _FINDS.search(text) is not None

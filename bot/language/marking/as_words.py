@@ -29,6 +29,7 @@ _STUDY_ELSEWHERE = phrase(
 _A_BRANCHS_ROOM = phrase(f"(?P<before>在)(?P<words>{BRANCH})(?=的?(?:党员)?(?:活动室|会议室))")
 _A_ROOMS_NUMBER = phrase(f"(?P<before>地点[是在：]?)(?P<words>{NUMBER})(?=室?(?:[，。 ]|$))")
 _ITS_NEW_TOPIC = phrase(f"(?P<before>(?:主题|题目|议题|内容)[改换][成为])(?P<words>{EVENT})(?=[^，。； ])")
+_ITS_TOPIC = phrase(f"(?P<before>{EVENT}.*(?:主题|议题)[是为])(?P<words>{EVENT})(?=[^，。； ])")
 _COUNTS_NOBODY = phrase(f"(?P<before>)(?P<words>{NUMBER})(?=小时|周年|点半课堂)")
 _A_PLACE = (
     "(?:[大小中]|数字|科技|视频|党员)?(?:法庭|审判庭|会议室|调解室|活动室|报告厅)|庭(?![审长前后])|馆|地铁"
@@ -45,6 +46,7 @@ _WHERE_THEY_MAY_BE = (
     ),
     (phrase("24小时|小时[以之]外|周年|点半课堂"), _COUNTS_NOBODY),
     (phrase("[题容][改换][成为]学习"), _ITS_NEW_TOPIC),
+    (phrase("题[是为]学习"), _ITS_TOPIC),
     (phrase("总结|回顾|点评|商量了"), _LOOKED_BACK_ON),
     (phrase("总结|回顾|点评"), _HOW_IT_HAS_GONE),
     (phrase("小时[以之]?外"), _OFF_DUTY),

@@ -12,7 +12,7 @@ from bot.language.plain_forms.each_one import ONE, ROW, Entry, Predicates
 _IS_NO_REPORT = phrase("[？吗谁哪]|怎么|催|撤|去掉|删|加上|漏|改成|如果|要是")
 _SIGNS = f"签(?:上|(?:一|{NUMBER})?下到?|个?到)吧?"
 _OF_A_TALK = Predicates("谈|聊")
-_OF_A_SERVICE = Predicates("去|来|到|参加")
+OF_A_SERVICE = Predicates("去|来|到|参加")
 _OF_A_CHECK_IN = Predicates(
     "来|到|在", yes=f"在|进来|(?<=也)(?:[帮给][他她])?{_SIGNS}", no="先?别签|不用签?|自己签"
 )
@@ -87,7 +87,7 @@ _MAY_BE_OF_MORE = phrase(f"{EVENT}|{NUMBER}[个名位]?人|[没未不都全替]|
 
 def _of_a_service(said: Said) -> str:
     """孙涛去了 names who went; 孙涛也去了, who went with the speaker."""
-    told = _OF_A_SERVICE.entries(_NAMES_BEHIND_IT.sub("，", said.text))
+    told = OF_A_SERVICE.entries(_NAMES_BEHIND_IT.sub("，", said.text))
     named, frame = [one for one in told if one.who], "，".join(one.text for one in told if not one.who)
     subject = _ITS_SUBJECT.match(frame)
     rest = frame.replace(subject[1], "", 1) if subject else frame
