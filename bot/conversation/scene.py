@@ -65,6 +65,7 @@ from bot.language.exactly.our_words import MEANING
 from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
 from bot.language.pruning.standing import MENTIONED
 from bot.language.slots.for_whom import is_for_himself
@@ -266,6 +267,8 @@ def _which_leave(message: Message, understanding: Understanding, said: Said, wor
     on = date.fromisoformat(str(reading.slots["date"])) if "date" in reading.slots else None
     on = on or (message.today if of_this_day(said) else None)
     days = (on, on) if on is not None else (message.today, message.today + SOON)
+    if on is None and said.length() and (then := said.aside().span(Tense.FUTURE)):  # 下周请两天假
+        days = max(message.today, date.fromisoformat(then["from"])), date.fromisoformat(then["to"])
     whose = message.roster.member_named(message.sender.branch, reading.slots.get("name", ""), message.today)
     coming = [
         one

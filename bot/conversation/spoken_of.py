@@ -54,6 +54,12 @@ def of_what_was_shown(
         return None  # 这次不批 is of a leave
     if understanding.readings[0].slots.get("document") not in (None, found.readings[0].slots.get("document")):
         return None  # 这次检查的材料
+    is_no_study = reader.marked(session, message.sender, message.at).event() is None
+    if is_no_study and (understanding.readings[0].intent, found.readings[0].intent) == (
+        Intent.CHECK_IN,
+        Intent.LOG_STUDY,
+    ):
+        return None  # 我也去了, behind the day of a talk
     offers = found.asked is not None and any(choice.readings for choice in found.asked.choices)
     clear = found.asked is None and found.readings[0].intent is not Intent.OTHER
     return found if clear or offers else None

@@ -42,13 +42,13 @@ def step_with_its_words(message: Message, alone: Understanding, work: Work) -> t
     ):
         return ()
     fitting = list(filter(may_be_taken(message, step), cases))
-    is_its_reason = told.says_no and told.has_only_a_reason
-    if not is_its_reason and any(one != case for one in by_words("，".join(told.others), fitting, least=2)):
+    may_be_another = any(one != case for one in by_words("，".join(told.others), fitting, least=2))
+    if may_be_another and not (told.says_no and told.has_only_a_reason):
         return ()
     step = Reading(step.intent, {**step.slots, "item": int(told.number), "note": told.words})
     held = [one for one in alone.readings if one.intent is Intent.LOG_MEETING and alone.asked is None]
     beside = held if step.intent is Intent.SUBMIT_ITEM else []
-    found = (step if _is_as_read(step, alone) else shown_first(step), *beside)
+    found = (step if _is_as_read(step, alone) and not may_be_another else shown_first(step), *beside)
     return (PartSaid(message.text, Understanding(found)),)
 
 

@@ -6,6 +6,7 @@ The rooms in the order in which a message passes them; each may know only those 
     marking   names, days, numbers, meetings become one character each: the marked sentence (`Said`)
     weighed   WHICH matter, where one ends and the next begins, which day belongs to it: learnt from the corpora
     slots     WHAT it holds, a file for each kind of matter
+    plain_forms  what is told in parts is put together; done right after marking, with the words that `slots` knows
     cards     what is said to a card or a question that waits
     choice    act, ask, offer, or not understood
     pruning   read once more without what is taken back, only recalled, or left for later

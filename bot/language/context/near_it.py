@@ -19,7 +19,7 @@ _ONE_MORE = phrase(
 _THAT_ONE = phrase(f"{DAY}的?那[次天回场]")
 _A_DATE, _AN_HOUR = phrase("([0-9]{1,2})月([0-9]{1,2})日"), phrase("([0-9]{2}):[0-9]{2}")
 _WHICH_OF_ITS_DAYS = phrase(
-    "请问是(?:(?P<month>.{1,5}月)份?|(?P<week>下+)个?(?:周|星期|礼拜))的哪(?P<many>[0-9]+)天？"
+    "请问是(?:(?P<month>.{1,5}月)份?|(?P<week>下+)个?(?:周|星期|礼拜))的哪几天（共(?P<many>[0-9]+)天）"
 )
 _ONLY_DAYS = phrase(f"从?{DAY}(?:开始|起|{DAY}|{NUMBER}|{LENGTH}|[到至和跟、吧。])*")
 _QUOTED = phrase("“[^”]*”")

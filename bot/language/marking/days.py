@@ -105,8 +105,9 @@ class Day:
         """As the end of a stretch. 周五, 3号 are the nearest from its beginning; 明天, 下个月3号 are seen from today."""
         is_fixed = self.week is not None or self.month_shift is not None or self.year_shift is not None
         is_from_there = (self.day is not None or self.weekday is not None) and not is_fixed
-        is_its_months_end = self.day == LAST and self.month_shift == 0
-        return self.on(first if is_from_there or is_its_months_end else today, Tense.FUTURE, calendar)
+        last = self.on(first if is_from_there else today, Tense.FUTURE, calendar)
+        is_of_its_month = self.month_shift is not None and last is not None and last < first
+        return self.on(first, Tense.FUTURE, calendar) if is_of_its_month else last
 
     def needs_its_frame(self, today: date, calendar: WorkCalendar) -> bool:
         """Its clause would mean another day if it were read alone."""

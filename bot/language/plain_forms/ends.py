@@ -70,8 +70,11 @@ def _on_a_day(said: Said, found: re.Match[str]) -> Ending:
     day: Day = said.marks.value(found["day"])
     if day.shift and said.marks.plain(found["day"]).endswith("后"):
         return _so_much_later(said, found, day.shift)
+    may_be_in_time = re.search("上午|早|中午", said.marks.plain(found[0])) is not None
     return Ending(
-        found[0], lambda first: _before_work(found, day.not_before(first, said.today, said.calendar))
+        found[0],
+        lambda first: _before_work(found, day.not_before(first, said.today, said.calendar)),
+        is_worked_out=may_be_in_time,
     )
 
 

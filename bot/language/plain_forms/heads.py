@@ -43,7 +43,7 @@ def added_up(said: Said) -> Said:
     for one, other in ((_IN_THE_ROOM, _FROM_AFAR), (_FULL, _PROBATIONARY)):
         if said.has(one) and said.has(other) and (one is _IN_THE_ROOM or _came(said, other)):
             said = _as_one(said, one.findall(said.text) + other.findall(said.text), "实到", _PRESENT_IN_ALL)
-    if said.has(_MEMBERS) and said.has(_GUESTS) and not said.marks.has(MarkKind.NAME):
+    if said.has(_MEMBERS) and said.has(_GUESTS) and not re.search(f"{NAME}|[假缺没]", said.text):
         said = _as_one(said, _GUESTS.findall(said.text), "列席", _PRESENT_IN_ALL)
         said = _as_one(said, _MEMBERS.findall(said.text), "实到", _PRESENT_IN_ALL)
     reasons = _WITH_A_REASON.findall(said.text)

@@ -20,7 +20,7 @@ _BEHIND_ITS_LABEL = phrase(
     f"(?<=，)(?:主题|题目|议题)(?:[是为]?：?)(?:“(?P<quoted>[^“”《]{{6,30}})”|(?P<title>{_HALVES}|(?:如何|怎样){_A_LETTER}{{4,16}}))(?=[，。]|$)"
 )
 _IS_NO_TITLE = phrase(
-    "[了吗吧的]$|^[了的以这本那]|[都没请假在由室厅暨]|参[加会]|全[员到体勤]|[应实迟]到|主[持讲题]|记录|通知|地点|集合|大家|时间|待定|缺席|[0-9]人|统一|佩戴|着装|^带|笔记|准时|效果|反响|气氛|欢迎|记得|时长|线上|[会课习][和及与跟、]$|[和及与跟、加]$"
+    "[了吗吧的]$|^[了的以这本那]|[都没请假在由室厅暨]|参[加会]|全[员到体勤]|[应实迟]到|主[持讲题]|记录|通知|地点|集合|大家|时间|待定|通过|不[得准要许能]|缺勤|到齐|[庭楼馆]$|人已|缺席|[0-9]人|统一|佩戴|着装|^带|笔记|准时|效果|反响|气氛|欢迎|记得|时长|线上|[会课习][和及与跟、]$|[和及与跟、加]$"
 )
 _IS_NO_MEETING = phrase("检查|整改|[没未]有?开展|更正|改[成为到在]|[？吗]")
 
@@ -35,6 +35,8 @@ def with_its_title_quoted(said: Said) -> Said:
         return said
     if found := _BEHIND_ITS_LABEL.search(said.text):
         title = said.marks.plain(found["quoted"] or found["title"])
+        if not found["quoted"] and re.fullmatch(".{3,4}，.{3,4}", title):
+            return said  # any two short clauses are of one length
         return (
             said.part(said.text.replace(found[0], f"主题：《{title}》"))
             if found["quoted"] or _is_one(title)

@@ -43,8 +43,9 @@ _OF_SOMEBODY = phrase(
     f"(?:{BEGINS}|(?<={EVENT}))(?P<but>除了?|就|只有|其中)?(?P<who>{_ROW})(?P<what>(?:(?!其[他余]|别人|{DAY}){_WORDS}){{2,16}}?)"
     f"(?:(?P<apart>[以之]?外)(?=[，全都其均])，?|{ENDS}(?P<more>(?:{_GOES_ON}){{0,3}}))"
 )
+_MAY_BE_HIS_PART = phrase(f"{away.PART_PLAYED}|传达|解读|[讲作做]了|带|负责")
 _IS_AN_ERRAND = phrase(ERRAND)
-_IS_PLAIN = phrase(f"[^，]*{away.LEAVE}[了的]?(?:没来|未到)?")
+_IS_PLAIN = phrase(f"[^，]*{away.LEAVE}[^，]*")
 _ONLY_THAT_HE_WAS_AWAY = phrase(
     "(?:^|，)(?:没说|没[来到]$|没[来到]，|[^，]*(?:请[了过的好]?假|补了假|招呼|说了?来不了))[^，]*|没来$|没赶上$"
 )
@@ -84,6 +85,10 @@ def _each_by_his_fate(said: Said) -> Said:
         if his in (Fate.CAME, Fate.SPOKE):
             others = others.replace(found[0], "")
             text = text.replace(found[0], "") if _is_left_out(said, found, his, words) else text
+            if his is Fate.SPOKE and _in_a_word(words) and not _MAY_BE_HIS_PART.search(words):
+                text = text.replace(
+                    found[0], found[0].replace(found["who"], "，")
+                )  # 通报了信访情况 is no reason
         elif plainly := _plainly(said, his, words, last_reason):
             text = text.replace(
                 found[0], f"{found['but'] or ''}{found['who']}{plainly}{'外，' if found['apart'] else ''}"

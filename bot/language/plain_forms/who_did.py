@@ -109,9 +109,10 @@ _SIGNS_FOR = phrase(f"(?:麻烦|请)?(?:[给帮替](?P<them>{ROW})|帮忙){_SIGN
 def _of_a_check_in(said: Said) -> str:
     told = _OF_A_CHECK_IN.entries(said.text.removeprefix("签到："))
     bids = [_SIGNS_FOR.fullmatch(one.text) for one in told if not one.who]
-    if not all(bids) or (len(told) < 2 and "下到" not in said.text):
+    if not told or not all(bids) or (len(told) < 2 and "下到" not in said.text):
         return ""
     bidden = re.findall(ONE, "".join(one["them"] or "" for one in bids if one))
+    bidden += ["我"] * (not bidden and not told[0].who and told[-1].too)  # 帮忙签到，张明也到了
     names = _but(said, [*bidden, *_those_who_did(told)], told)
     return f"{names}到了，给{'我' if '我' in names else '他'}们签上" if re.search(NAME, names) else ""
 

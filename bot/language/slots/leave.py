@@ -314,7 +314,7 @@ def leave(said: Said) -> Reading:
         period, length = re.search(PERIOD, said.text), said.length()
         if period and length and length.is_several_days:
             said.ask(
-                f"请问是{said.plain(period[0])}的哪{length.days or length.workdays}天？请说从哪天到哪天。"
+                f"请问是{said.plain(period[0])}的哪几天（共{length.days or length.workdays}天）？请说从哪天到哪天。"
             )
         said.ask(_from_when(), _next_session(said, event), lacks="date" if event is not None else "")
     if (first := slots.get("from")) and "to" not in slots:

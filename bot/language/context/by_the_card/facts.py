@@ -12,6 +12,7 @@ _A_CARD = phrase(
 )
 _A_FACT = phrase("，(地点|主题|主持|记录|主讲|参加人|问题)：?“?([^，”]+)")
 _THOSE_AWAY = phrase(f"({ON_LEAVE}|{ABSENT})[0-9]+人（([^）]+)）")
+_ITS_DAY = phrase("(?:^|，期限)([0-9]+月[0-9]+日)")
 _A_REASON = phrase("，[^；]*")
 _LISTS = (ON_LEAVE, ABSENT, TOOK_PART, "主持", "记录", "主讲")
 
@@ -22,6 +23,8 @@ class OnTheCard:
     words: Mapping[str, str]
     people: Mapping[str, list[str]]
     has_a_roll: bool
+    day: str
+    """Its own, or its term."""
 
     def label_of(self, value: str) -> str:
         """Empty unless it stands under exactly one."""
@@ -46,4 +49,5 @@ def on_the_card(shown: str) -> OnTheCard | None:
         {label: one for label, one in facts.items() if label not in _LISTS},
         {label: re.split("[、；]", one) for label, one in facts.items() if label in _LISTS},
         has_a_roll="，应到" in found["facts"],
+        day="".join(_ITS_DAY.findall(found["facts"])[:1]),
     )

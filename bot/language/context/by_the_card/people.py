@@ -29,7 +29,7 @@ def of_the_roll(said: Said, text: str, card: OnTheCard) -> str:
     if (found := _ALL_WHO_WERE_AWAY.fullmatch(text)) and said.marks.value(found["many"]) == len(card.away):
         who = card.people.get(ABSENT, ()) if found["leave"] else card.away
         return "，".join(f"{one}{ON_LEAVE if found['leave'] else '其实来了'}" for one in who)
-    if found := _LIKEWISE.fullmatch(text):
+    if (found := _LIKEWISE.fullmatch(text)) and not re.search("[批准]|同意", text):
         return said.marks.plain(f"{found[1]}{found[2]}，{found[3]}{found[2]}")
     names = [one.name for one in said.known()]
     parts = [card.label_of(one) for one in names]
@@ -47,7 +47,9 @@ def of_those_who_went(said: Said, text: str, card: OnTheCard) -> str:
     """Only where somebody goes from the list, or the speaker comes onto it."""
     told = OF_A_SERVICE.entries(_ONE_LESS.sub(r"\1没去", _ONE_MORE.sub(r"\1也去了", text)))
     each = [(names_in(said, "".join(one.who)), one) for one in told]
-    if not all(names and (one.did or re.search("没[去来参]", one.text)) for names, one in each):
+    if not all(
+        names and re.search("去|参加" if one.did else "(?<!还)没[去参]", one.text) for names, one in each
+    ):
         return ""
     gone = {name for names, one in each if not one.did for name in names}
     more = [name for names, one in each if one.did for name in names]

@@ -27,7 +27,7 @@ _LABELS = {
 _LABELLED = phrase(
     f"(?P<label>{'|'.join(_LABELS)})(?:{_IS_WRONG}|[改换][成为]|应该是|是|：|(?={DAY}|{TIME}|{ONE}|较重|严重))(?P<new>{_VALUE}){_ENDS}"
 )
-_IS_NO_VALUE = phrase("[吗呢啥了的]$|什么|哪|^[不没对错]|一样|我|[请缺]")
+_IS_NO_VALUE = phrase("[吗呢啥了的]$|什么|哪|^[不没对错]|一样|我|^下[次回]|以后|[请缺]")
 
 
 def one_value(said: Said, text: str, card: OnTheCard) -> tuple[str, int] | None:
@@ -53,6 +53,9 @@ def _label_of(said: Said, old: str, card: OnTheCard) -> str:
     if names := names_in(said, old):
         labels = set(map(card.label_of, names))
         return labels.pop() if len(labels) == 1 else ""
+    days = filter(None, map(said.part(old).glance, Tense)) if re.fullmatch(DAY, old) else None
+    if days is not None and not any(card.day.startswith(f"{one.month}月{one.day}日") for one in days):
+        return ""
     by_kind = {
         TIME: "时间",
         DAY: "期限" if card.title == "检查问题" else "日期",
@@ -68,6 +71,8 @@ def _put(said: Said, card: OnTheCard, label: str, old: str, new: str) -> str:
     """Empty where the new value is not of the label's kind."""
     words = said.marks.plain(new)
     if names := names_in(said, new):
+        stays = label == TOOK_PART and not old and said.speaker.name in card.people.get(label, ())
+        names = [said.speaker.name] * stays + names
         return _with_other_people(card, label, names_in(said, old), names)
     if card.title == "检查问题":
         return _of_a_finding(said, label, old, new)
