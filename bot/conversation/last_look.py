@@ -35,6 +35,7 @@ from bot.language.exactly.put_off import NOT_OUT
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import SHOWN_FIRST, WRITES, Intent, Reading
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.marks import DAY
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
@@ -89,6 +90,8 @@ def doubt(message: Message) -> Wavers | None:
 
 def _is_of_something_else(message: Message) -> bool:
     """刚才那俩人的假 is not the one leave that is left; and to have talked a problem over is no 谈心谈话."""
+    if message.intent is Intent.CHECK_IN and message.says(DeedCue.ONLY_NAMES_THE_SHEET):
+        return True
     if INSTEAD in message.slots and is_of_an_earlier_one(message.text):
         return True
     if len(message.text) > BARE and not message.answers:

@@ -7,6 +7,7 @@ from itertools import compress
 from bot import wording
 from bot.affairs import study
 from bot.conversation.for_others import shown_first
+from bot.conversation.owed_study import days_to_come
 from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.activity import Event
@@ -53,6 +54,13 @@ def which_were_made_up(
     by_its_topic = list(compress(days, message.particulars.speaks_of([one.topic for one in missed])))
     meant = made_up(said, days) or (by_its_topic if name and len(by_its_topic) == 1 else None)
     as_read = [one.slots.get("date", str(days[-1])) for one in alone.readings if one.intent is Intent.MAKE_UP]
+    if (
+        name is None
+        and said.names_a_day()
+        and as_read
+        and set(as_read) <= set(map(str, days_to_come(message, work)))
+    ):
+        return None  # his leave from it is not decided yet
     if meant is None:
         is_of_one = as_read and len(days) > 1 and not by_its_topic and said.says(Cue.THAT_ONE_HE_MISSED)
         return _which(days, name) if is_of_one and not said.names_a_day() else None

@@ -14,7 +14,8 @@ from bot.language.plain_forms.who_did import with_one_list
 LONGEST = 200
 """Characters. Pasted minutes have labels and lines to go by."""
 _HAS_WORDS_TO_KEEP = phrase(
-    "(?<![接到刚])通知(?!了|我|大家[^，。：]{0,3}。?$)|转告|告诉|提醒|群发|[跟给和][^，。]{2,4}说(?:一[声下])?[：，](?!我)"
+    "(?<![接到刚])通知(?!了|我|大家[^，。：]{0,3}。?$)|转告|告诉|提醒|群发|[跟给和][^，。]{2,4}说(?:一[声下])?[：， ](?!我)"
+    "|[跟给和让叫请](?:大[家伙]|同志们|全体)(?![讲上][了的])"
 )
 """A notice, a reminder or a word for a colleague goes out as it was said."""
 _OF_A_BRANCHS_LIFE = (

@@ -106,7 +106,7 @@ def each_request(said: Said) -> list[Said]:
             parts = each_clause(said, f"^(?:{NUMBER}[.、）])?(?:{NAME}|我(?![们俩])).*{away.REASON}")
             day = "".join(re.findall(DAY, said.text)[:1])  # said of the first, it holds for all
             return [one if one.first(DAY) else one.part(day + one.text) for one in parts]
-        return each_clause(said, f"{DAY}.*(?:请.?假|也请)") if "也请" in said.text else [said]
+        return each_clause(said, f"(?:{DAY}|{PERIOD}).*(?:请.?假|也请)") if "也请" in said.text else [said]
     first, second = said.text[: found.start()], said.text[found.start() :]
     of_both = [clause for clause in re.split("[，。； \n]", second) if _TOGETHER.search(clause)]
     when_and_what = "".join(re.findall(f"{DAY}|{PART}|{EVENT}", first))
@@ -256,6 +256,7 @@ _ALL_THERE_IS = phrase(
 
 _IS_BEHIND_HIM = phrase("(?:出差|培训)刚?回来(?![，。 ]|再)")
 """出差回来感冒了"""
+_HIS_OLD_COMPLAINT = phrase("^[^陪带送他她]*(?<![^，。 我])老毛病[^陪带送]*$")
 _TIME_OFF_FOR_IT = phrase("[值加夜]班[后完的]?[要得]?[补调倒]休")
 _TAKES_A_CHILD_THERE = phrase(
     "[送接陪带](?:我家?)?(?:孩子|小孩|娃|儿子|女儿|闺女|孙[子女])(?:[去上]|参加)*培训"
@@ -275,6 +276,8 @@ def _last_reason(said: Said) -> str | None:
     said = said.part(_CANNOT_COME.sub("来不了", said.text))
     if said.has(_OF_HIS_OWN) and away.reason(said.words) is Reason.OTHER:
         return Reason.OTHER.value
+    if said.has(_HIS_OLD_COMPLAINT) and away.reason(said.words) is Reason.ILLNESS:
+        return Reason.ILLNESS.value
     if said.has(_TIME_OFF_FOR_IT) or said.has(_TAKES_A_CHILD_THERE):
         return (Reason.OTHER if said.has(_TIME_OFF_FOR_IT) else Reason.FAMILY).value
     turn = TAKES_BACK.search(said.text)
