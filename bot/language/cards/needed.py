@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 
 from bot.language.intents import Intent, Reading
+from bot.language.slots.leave import UNTIL_WHEN
 
 ANYTHING = "needed"
 """What such a question lacks; the dialogue may know it, and then does not ask."""
@@ -39,4 +40,5 @@ def lacking(reading: Reading) -> str | None:
     for slots, asks in NEEDED.get(reading.intent, {}).items():
         if reading.slots.keys().isdisjoint(slots.split()):
             return asks
-    return None
+    has_no_end = reading.intent is Intent.LEAVE and "from" in reading.slots and "to" not in reading.slots
+    return UNTIL_WHEN if has_no_end else None

@@ -60,7 +60,7 @@ def fate(words: str) -> Fate | None:
         return Fate.LIKE_THE_LAST
     not_there, is_elsewhere = _NOT_THERE.search(words), _IS_ELSEWHERE.search(words)
     if _HAS_A_PART.search(words) and not (is_elsewhere and (not_there or _HAS_GONE.search(words))):
-        return None if not_there or "假" in words else Fate.SPOKE
+        return None if not_there else _spoke_there(words)
     if _CAME.search(words):
         return Fate.CAME
     if _HAD_NO_LEAVE.search(words):
@@ -70,7 +70,13 @@ def fate(words: str) -> Fate | None:
     if _GAVE_NO_WORD.search(words):
         return None if away.reason(words) or _HAD_LEAVE.search(words) else Fate.ABSENT
     if _SPOKE.search(words) and not not_there:
-        return None if "假" in words else Fate.SPOKE
+        return _spoke_there(words)
     if _HAD_LEAVE.search(words) or (is_elsewhere and not_there):
         return Fate.EXCUSED
     return Fate.ELSEWHERE if is_elsewhere and _TELLS_WHERE.match(words) else None
+
+
+def _spoke_there(words: str) -> Fate | None:
+    """Not 去作交流发言了, 在给法警讲课."""
+    may_be_elsewhere = "假" in words or _HAS_GONE.search(words.removeprefix("在会上"))
+    return None if may_be_elsewhere else Fate.SPOKE

@@ -28,6 +28,7 @@ from bot.language.slots.whose_leave import (
 )
 from bot.language.weighed.reasons import reason
 
+UNTIL_WHEN = "请问请到哪一天？还定不下来的，先说个大概。"
 _SEPARATE_DAYS = phrase(
     rf"{DAY}(?:(?:{PART})?(?:和|跟|与|、|及|还有|，| (?={DAY}的?{EVENT}?都)){DAY}(?![才就]?(?:归队|返岗|上班|复工|回来)))+"
 )
@@ -322,7 +323,7 @@ def leave(said: Said) -> Reading:
         said.ask(_from_when(), _next_session(said, event), lacks="date" if event is not None else "")
     if (first := slots.get("from")) and "to" not in slots:
         said.ask(
-            f"从{first.month}月{first.day}日起，请问请到哪一天？还定不下来的，先说个大概。",
+            f"从{first.month}月{first.day}日起，{UNTIL_WHEN}",
             _usual_ends(first),
         )
     return asked
