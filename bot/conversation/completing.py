@@ -61,6 +61,14 @@ def of_the_last_deed(
     unclear = unclear or (reading.intent is Intent.HELP and said.says(Cue.SAID_WRONGLY))
     if not (unclear or more) or said.puts_a_question or len(said.words) > SHORT:
         return None
+    lacks_only_its_days = "from" in reading.slots or (said.first(PERIOD) and said.length())
+    if (
+        reading.intent is Intent.LEAVE
+        and lacks_only_its_days
+        and "to" not in reading.slots
+        and not said.says(Cue.PUTS_RIGHT)
+    ):
+        return None  # 下周一起休年假，请假 is another leave, and no reason for the last
     is_for_another = reading.intent is Intent.LEAVE and said.says(Cue.LEAVE_FOR_THEM_TOO) and said.known()
     if said.says(Cue.NOT_OF_HIMSELF) or is_a_rate(said) or is_for_another:
         return None
