@@ -8,7 +8,7 @@ from bot.language.marking.marks import DAY, NAME, NUMBER, PERIOD
 from bot.language.phrase import phrase
 
 ONE = f"(?:{NAME}|我(?![们俩]))"
-ROW = f"{ONE}(?:[、和跟]?{NAME}){{0,16}}+(?:[、和跟]我)?"
+ROW = f"{ONE}(?>(?:[、和跟]?{NAME}){{0,16}})(?:[、和跟]我)?"
 _LATER = f"(?:{DAY}|{PERIOD}|下[次回]|改天|回头|过两天)"
 _IS_ELSEWHERE = f"(?:临时|正|在|去|外出|生)*{away.REASON}(?:去?了|呢)?|请假了|缺席|不在|没空|在路上"
 _AT_FIRST = f"(?:本来|原来|之前|(?:一|{NUMBER})开始|刚才|{DAY})(?:说|还)?[不没请欠][^，]{{1,3}}|没(?:报名|请假|带手机)|签不上|迟到了|忘了?交了?"

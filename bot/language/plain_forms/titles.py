@@ -10,7 +10,7 @@ from bot.language.phrase import phrase
 from bot.language.text.secrecy import without_numbers
 
 _A_LETTER = f"(?:(?!{NAME}|{DAY}|{PERIOD}|{PART}|{TIME}|{LENGTH}|{BRANCH})[^，。；：？！“”《 ])"
-_HOLDS = f"(?:组织)?(?:开展|举办|举行|组织|搞)了?(?:(?:{NUMBER}|一)?[次场个])?+"
+_HOLDS = f"(?:组织)?(?:开展|举办|举行|组织|搞)了?(?>(?:(?:{NUMBER}|一)?[次场个])?)"
 _HALVES = f"{_A_LETTER}{{3,10}}[， ]{_A_LETTER}{{3,10}}?"
 _BEFORE_ITS_KIND = phrase(
     f"(?P<holds>{_HOLDS})(?:以?“(?P<quoted>[^“”《]{{2,30}})”(?:为主题)?的?|以(?P<halves>{_HALVES})为主题的|(?<![织搞])(?<![织搞]了)(?P<bare>{_HALVES}|{_A_LETTER}{{4,20}}?))"

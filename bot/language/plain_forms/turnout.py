@@ -19,7 +19,7 @@ _WAS_HELD = phrase(
 _IS_NO_REPORT = phrase(
     "通知大家|[？吗呢]|算不算|怎么|如果|要是|更正|不变|党日.*(?:普法|走访|宣讲)|检查发现|[明后]天|下周"
 )
-_ROW = f"(?:{NAME}|我(?!们))(?:同志)?(?:[、和跟与]?{NAME}(?:同志)?){{0,16}}+"
+_ROW = f"(?:{NAME}|我(?!们))(?:同志)?(?>(?:[、和跟与]?{NAME}(?:同志)?){{0,16}})"
 _WORDS = f"[^，。；：、（） {NAME[1:-1]}]"
 _AFTER_ANOTHER = phrase(f"^({DAY}(?:{PART})?){EVENT}之?后(?=开了{EVENT}(?!.*{NUMBER}[个场]会))")
 """It only tells when."""
