@@ -18,6 +18,7 @@ from bot.language.text import misheard
 
 REPETITIONS, FOR_EVER = 60, 20
 _REPEATS_A_GROUP = re.compile(r"\)(?:[*+]|\{\d*,)")
+_POSSESSIVE_GROUP = re.compile(r"(?<!\\)\)(?:[*?+]|\{+[\d,]+\}+)\+")
 _WORD = re.compile("[\u4e00-\u9fff\ue000-\uf8ff，。、 ]+")
 MODULES = [one.name for one in pkgutil.walk_packages(bot.language.__path__, "bot.language.") if not one.ispkg]
 
@@ -77,3 +78,11 @@ def test_no_repetition_makes_the_bot_stand_still(name: str) -> None:
 def test_nor_does_one_in_a_slip_of_dictation() -> None:
     slips = [re.compile(heard) for heard, _ in misheard._CONFUSIONS if _REPEATS_A_GROUP.search(heard)]
     assert [one.pattern for one in slips if not comes_to_an_end(one, whole=False)] == []
+
+
+def test_no_group_is_possessive() -> None:
+    """Python 3.11.2, that of Debian 12, finds "ab" with (?:a(?!b))*+. It reads (?>(?:…)*) as all others do."""
+    modules = [importlib.import_module(name) for name in MODULES]
+    written = [(one.__name__, inspect.getsource(one)) for one in modules]
+    built = [(name, pattern.pattern) for one in modules for name, pattern in patterns_of(one)]
+    assert [name for name, text in written + built if _POSSESSIVE_GROUP.search(text)] == []

@@ -32,7 +32,7 @@ from bot.language.slots.topics import take_topic
 from bot.language.slots.whose_leave import who_is_away, without_messengers
 
 _VALUE = f"{DAY}|{PART}|{TIME}|{LENGTH}|{NUMBER}[分星]|[A-E]\\d\\d|一般|较重|严重"
-_ONLY_VALUES = phrase(f"(?:{_VALUE}|[，。 给打定就那是吧哈算按]|直接|开始|指标|还是|太[长短紧])++")
+_ONLY_VALUES = phrase(f"(?>(?:{_VALUE}|[，。 给打定就那是吧哈算按]|直接|开始|指标|还是|太[长短紧])+)")
 _ALL_OF_THEM = phrase(
     f"(?:都|一起)(?:改|挪|推|换|定?在|写|是{DAY})|{NUMBER}[个场条]?会?的?(?:地点|日期|时间)?都[是改写]|均[为于是改更]"
 )

@@ -56,7 +56,7 @@ _FIRMLY = "[对是]+[的啊呀滴嘞]?(?:就是(?:这个(?:意思)?|这样|它))
 _POLITELY = (
     "嗯(?![呢哪呐])|哎|好的?|(?:麻烦|辛苦|有劳)[你您]?[了啦]?|(?:谢谢|多谢)[你您]?[了啦啊]?|[，,。！! ]"
 )
-_NOTHING_BUT_A_YES = phrase(f"(?:{_POLITELY})*+(?:{_FIRMLY})(?:{_FIRMLY}|{_POLITELY})*+")
+_NOTHING_BUT_A_YES = phrase(f"(?>(?:{_POLITELY})*)(?:{_FIRMLY})(?>(?:{_FIRMLY}|{_POLITELY})*)")
 
 
 def agrees_to_the_guess(text: str, waiting: Waiting) -> bool:

@@ -185,7 +185,7 @@ _OF_EACH = frozenset({Intent.LOG_MEETING, Intent.CANCEL_MEETING, Intent.LEAVE})
 MOST_AT_ONCE = 3
 """More meetings than these are the kinds that there are, and not those of his day."""
 _SEVERAL = phrase(
-    r"(?:(?:第|号|条|个|和|跟|[、，, ])*(?<!\d)\d{1,3}(?!\d)(?:号|条|个)?+){2,}(?:都|全|是|要|了|吧|[。 ])*"
+    r"(?:(?:第|号|条|个|和|跟|[、，, ])*(?<!\d)\d{1,3}(?!\d)(?>(?:号|条|个)?)){2,}(?:都|全|是|要|了|吧|[。 ])*"
 )
 _ALL = phrase(
     r"(?:[两三四五六几\d][个条]|俩|小?组|所有|[，。 ])*(?:都|全)(?:是|部|签|开|请|登记?|取消|通?过|收到?|要|改|好|了|的|吧|[，。 ])*"

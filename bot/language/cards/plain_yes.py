@@ -200,7 +200,7 @@ def only_acknowledges(words: str) -> bool:
     return _ACKNOWLEDGES.fullmatch(words) is not None
 
 
-_ACKNOWLEDGES = phrase(f"(?:(?:[好行嗯恩哦噢]|[oO][kK]){_LITTLE}*+[，。！ ]*+)++")
+_ACKNOWLEDGES = phrase(f"(?>(?:(?:[好行嗯恩哦噢]|[oO][kK]){_LITTLE}*+[，。！ ]*+)+)")
 
 
 def _is_firm(clause: str, deed: Intent) -> bool:
@@ -259,7 +259,7 @@ def may_agree(said: Said) -> bool:
 
 
 _THAT_ONE = phrase(
-    f"(?:{_SOFT}|[，。 ])*+把?(?:刚才的?|前面的?|{DAY}|{PART}|{TIME}|{BRANCH})*(?:[这那][个条]|的)?(?P<what>提醒|通知|{EVENT})?(?:[这那][个条])?[， ]?"
+    f"(?>(?:{_SOFT}|[，。 ])*)把?(?:刚才的?|前面的?|{DAY}|{PART}|{TIME}|{BRANCH})*(?:[这那][个条]|的)?(?P<what>提醒|通知|{EVENT})?(?:[这那][个条])?[， ]?"
     f"那?就?(?:确认|这么[定办发登记]|[定登记]上|发|下达)[吧啊哈]*(?:[，。！ ]+(?P<today>{DAY})?(?:(?:辛苦|谢谢|有劳|麻烦)[你您了啦]*)?)?[。！]*"
 )
 

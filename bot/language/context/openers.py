@@ -4,7 +4,7 @@ from bot.language.marking.marks import DAY, EVENT, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-_WANTS = "(?:[请帮替麻烦你，。 ]|给?我|想|要|先|来)*+"
+_WANTS = "(?>(?:[请帮替麻烦你，。 ]|给?我|想|要|先|来)*)"
 _END = "[吧啊呀哈。！]*"
 _A_NOTICE = phrase(f"{_WANTS}(?:给?(?:大家|各支部)?)发一?[个条份下]通知{_END}")
 _AN_OPINION = phrase(

@@ -44,7 +44,7 @@ _IS_NOT_IT = {
 _IS_BY_HIS_WORD = (Intent.APPROVE, Intent.REFUSE, Intent.LOG_TALK)
 _HIS_OWN = (Intent.CHECK_IN, Intent.LOG_STUDY, Intent.MAKE_UP, Intent.LEAVE)
 _HEADED_BY_ANOTHER = phrase(
-    f"(?:(?P<colleague>{NAME})(?:同志)?+(?![，：！ 好您你])|[我俺]?家?(?:{KIN}))(?P<rest>[^，。 ]+[，。 ].+)"
+    f"(?:(?P<colleague>{NAME})(?>(?:同志)?)(?![，：！ 好您你])|[我俺]?家?(?:{KIN}))(?P<rest>[^，。 ]+[，。 ].+)"
 )
 _HE_HIMSELF = phrase("(?:[我俺]|本人|自己)(?![旁边身这跟])")
 

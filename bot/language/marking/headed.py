@@ -3,7 +3,7 @@
 from bot.language.marking.marks import NAME
 from bot.language.phrase import phrase
 
-_NAMES = f"{NAME}(?:[、 ]?{NAME})*+"
+_NAMES = f"{NAME}(?>(?:[、 ]?{NAME})*)"
 _VERDICT = "不?(?:同意|批准|批|准)|驳回"
 _EACH_WITH_ITS_VERDICT = phrase(f"(?:(?:{_VERDICT})[ ：]{_NAMES}的?请?假?(?:[，。； ]|$)){{2,9}}")
 _A_VERDICT = phrase(f"[，。； ]?({_VERDICT})[ ：]")

@@ -60,7 +60,7 @@ OBSERVERS = phrase(
     rf"|[，。；、\n ])|(?P<m>{NUMBER}){_U}(?:积极分子|发展对象|群众|入党积极分子|实习生|团员)?(?:来)?(?:列席"
     f"|旁听)(?!(?:人员|人数|人)?[：有了 ]*{NUMBER})"
 )
-_NOT_THE_NEXTS = f"(?![票人个](?:反对(?:{NUMBER}[票人个]弃权)?+|弃权)(?![：有 ]*{NUMBER}))"
+_NOT_THE_NEXTS = f"(?![票人个](?:反对(?>(?:{NUMBER}[票人个]弃权)?)|弃权)(?![：有 ]*{NUMBER}))"
 """13票赞成1票弃权: each number stands before its word."""
 _VOTES = (
     (

@@ -18,14 +18,14 @@ _WHEN = f"{DAY}|{PART}|{TIME}"
 _HOLDS = "开展|召?开|[上搞办]|举行|进行|组织"
 _AND = "[和跟与及同、]|以及|还有"
 _THEN = "紧?接着|再是|连着|然后|随后|之后|后[面边头]|[再又还并]"
-_OPENS = f"(?:{_WHEN}|{BRANCH}|我们?|咱们|支部|补?[登记报]+|一?下|年度|先后|{_HOLDS}|先是|[的先了完于已嘛，： ]|{NUMBER}[个场]会?)*+"
+_OPENS = f"(?>(?:{_WHEN}|{BRANCH}|我们?|咱们|支部|补?[登记报]+|一?下|年度|先后|{_HOLDS}|先是|[的先了完于已嘛，： ]|{NUMBER}[个场]会?)*)"
 _LINK = f"{_WHEN}|{_AND}|{_THEN}|{_HOLDS}|做|完成|结束|以?后|[的了完]|，(?=并)|{NUMBER}?[个堂次场]"
 _IS_OVER = f"(?:{_WHEN}|，(?=都(?:{_HOLDS}))|[都也均]|已经?|{_HOLDS}|一[起并块]儿?|合并|[弄整完好过了的]|顺利|按期|结束)*"
 _BEGINS_A_ROLL = f"{NAME}|{NUMBER}|{EVENT}|[人全除都]|应到|大家"
 """And not 党课安排, which was only spoken of."""
 _HEADINGS = tuple(
     phrase(
-        f"(?P<opens>{_OPENS})(?P<row>{EVENT}(?:(?:{link})*+{EVENT})+)(?![了过和])(?P<over>{_IS_OVER})(?:[，。；： ]+|(?={_BEGINS_A_ROLL}))(?P<body>.+)"
+        f"(?P<opens>{_OPENS})(?P<row>{EVENT}(?:(?>(?:{link})*){EVENT})+)(?![了过和])(?P<over>{_IS_OVER})(?:[，。；： ]+|(?={_BEGINS_A_ROLL}))(?P<body>.+)"
     )
     for link in (_LINK, f"{_LINK}|，")
 )
