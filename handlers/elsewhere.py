@@ -6,7 +6,7 @@ from bot.chat import Reply
 from bot.conversation import quoting, whom
 from bot.conversation.missed import keep_as_missed
 from bot.conversation.router import Message, Router
-from bot.conversation.slots import period_of
+from bot.conversation.slots import months_asked
 from bot.documents.forms import FORMS
 from bot.domain import permissions
 from bot.language.intents import Intent
@@ -21,10 +21,13 @@ routes = Router()
 )
 def own_dues(message: Message, work: Work) -> Reply:
     """Only whether the branch's are complete is kept [privacy 3]."""
-    month = min((period_of(message) or (message.today,))[-1], message.today).replace(day=1)
-    if registers.dues_complete(work, message.sender.branch, month):
-        return Reply(f"支部{month.month}月党费已登记收齐，没有人欠交。")
-    return Reply(f"支部{month.month}月党费还没有登记收齐。每个人交没交我这里不记，请问{_keeper(message)}。")
+    months = [min(one, message.today.replace(day=1)) for one in months_asked(message)]
+    lacking = [one for one in months if not registers.dues_complete(work, message.sender.branch, one)]
+    when = wording.listed(f"{one.month}月" for one in lacking or months)
+    if not lacking:
+        return Reply(f"支部{when}党费已登记收齐，没有人欠交。")
+    others = "其余月份都已收齐。" * (len(lacking) < len(months))
+    return Reply(f"支部{when}党费还没有登记收齐。{others}每个人交没交我这里不记，请问{_keeper(message)}。")
 
 
 @routes.on(Intent.HELP, title="党费怎么交", reads=True, about="paying", in_group=wording.IN_PRIVATE)

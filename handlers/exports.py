@@ -21,6 +21,7 @@ from bot.store.work import Work
 routes = Router()
 
 OF_A_QUARTER = frozenset({"pack", "quarter_end"})
+OF_A_MEETING = frozenset({"sign_in", "minutes"})
 OF_PROBLEMS = frozenset({"findings", "rectification"})
 OF_THE_DUTY_REPORT = frozenset({"duty_report", "ballot"})
 OF_A_RATING = frozenset({"stars", "score_sheet", "application"})
@@ -46,7 +47,12 @@ def send_document(message: Message, work: Work) -> Reply:
     except NotAllowed as refused:
         of_other_branches = name in OF_PROBLEMS and Role.INSPECTOR in message.sender.roles
         raise (NotAllowed("机关党委办公室") if of_other_branches else refused) from None
-    what = f"{wanted.time}{FORMS[name].title}"
+    kind = (
+        wording.event_name(wanted.event)
+        if wanted.event and name in OF_A_MEETING and wanted.first < wanted.last
+        else ""
+    )
+    what = f"{wanted.time}{kind}{FORMS[name].title}"
     whose = documents[0].name.partition("_")[0] if len(documents) == 1 else WHOLE
     return Reply(_sent(f"{whose}{what}", documents), document=as_one(documents, f"{whose}{what}"))
 
@@ -96,7 +102,7 @@ def _wanted(message: Message, work: Work, name: str) -> WantedDocument:
     if period is not None and not is_when_it_is_needed:
         return replace(wanted, first=period[0], last=period[1])
     if name == "sign_in":
-        day = next_session(work, house, branch or by.branch, today)
+        day = next_session(work, house, branch or by.branch, today, wanted.event)
         return replace(wanted, branch=branch or by.branch, first=day, last=day)
     if name in OF_A_QUARTER:
         return WantedDocument.of(house, by, today, branch=wanted.branch, quarter=(today.month + 2) // 3)

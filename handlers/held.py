@@ -80,11 +80,13 @@ def _held(message: Message, work: Work) -> Reply:
     if first == last >= today and event is Event.FRIDAY_STUDY and not found and not announced:
         is_held = is_study_day(work, message.house.calendar, branch, first)
         announced = [Activity(branch, event, first, state=State.PLANNED)] * is_held
+    group = message.slots.get("group") if event is Event.GROUP_MEETING else None
+    whose = wording.group_name(group) if group else branch
     if announced:
         return Reply(_only_announced(message, announced))
     if not found:
         before = _the_one_before(message, work, branch, first)
-        return Reply(f"{branch}{when}没有{EVENT_NAMES[event] if event else '会议和学习'}的登记。{before}")
+        return Reply(f"{whose}{when}没有{EVENT_NAMES[event] if event else '会议和学习'}的登记。{before}")
     if len(found) == 1 and (event or first == last) and permissions.may_log(message.sender, found[0], today):
         away = _who_was_away(message, work, found[0])
         return Reply(wording.record(found[0]) + away, aside=wording.IN_PRIVATE if away else "")
@@ -96,8 +98,7 @@ def _held(message: Message, work: Work) -> Reply:
     meetings = [one for one in found if len(found) <= LINES or one.event is not Event.FRIDAY_STUDY] or found
     most = OF_ONE_KIND if event not in (None, Event.FRIDAY_STUDY) else LINES
     latest = "最近的：" if len(meetings) > most else ""
-    group = message.slots.get("group") if event is Event.GROUP_MEETING else None
-    head = f"{wording.group_name(group) if group else branch}{when}已登记{counted}。{_lacking(message, work, first, last)}"
+    head = f"{whose}{when}已登记{counted}。{_lacking(message, work, first, last)}"
     return Reply("\n".join([head + latest, *_lines(message, meetings[-most:])]))
 
 

@@ -16,6 +16,7 @@ from bot.domain.ledger import SERVICE_NAMES, Service, ServiceKind
 from bot.domain.people import Person
 from bot.language.intents import Intent
 from bot.store.work import Work
+from handlers.missing_people import who_lacks
 
 routes = Router()
 
@@ -27,6 +28,11 @@ def talked(message: Message, work: Work) -> Reply:
     """Who with whom is for those who spoke, and for the secretary and his deputy [privacy 3]."""
     by, (first, last) = message.sender, _asked_of(message)
     named = list(message.slots.get("names", ()))
+    if not named and message.slots.get("branch", by.branch) != by.branch:
+        covered = who_lacks(replace(message, slots={"branch": message.slots["branch"], "duty": "talk"}), work)
+        return replace(
+            covered, text=f"谈了几次只有本支部的书记、副书记能看，别人能看的是还差几人。\n{covered.text}"
+        )
     reads_all = permissions.may_read_talks(by, by.branch, message.today)
     if not reads_all and named and by.name not in named:
         return Reply("别人之间的谈话，只有书记、副书记能看。您自己的可以问“我的谈心谈话记录”。")

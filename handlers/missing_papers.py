@@ -13,7 +13,7 @@ from bot.chat import Reply
 from bot.conversation import which_problem, whom
 from bot.conversation.behind import among_his, these
 from bot.conversation.router import Audience, Message, Router
-from bot.conversation.slots import period_of
+from bot.conversation.slots import months_asked, period_of
 from bot.domain import permissions
 from bot.domain.application import closing_day, opening_day
 from bot.domain.case import Case, Stage
@@ -179,7 +179,7 @@ def _star_applied_for(message: Message, work: Work, year: int) -> str:
 @routes.on(Intent.QUERY_MISSING, title="党费收齐了没有", reads=True, audience=Audience.BRANCH, about="dues")
 def dues_missing(message: Message, work: Work) -> Reply:
     """Whether a month is complete. Who has not paid is not kept [privacy 3], so whom to ask is said."""
-    months = _months(message)
+    months = months_asked(message)
     branches, his = _branches(message, permissions.OVERSEEING), ""
     if message.slots.get("branch") == ALL and only_inspects(message.sender):
         branches = [one.name for one in duties.looked_after(work, message.sender, message.today)]
@@ -247,14 +247,6 @@ def _cases(message: Message, work: Work, wanted: Callable[[Case], bool]) -> list
     if len(branches) > 1:
         return [case for case in problems.of_all(work, message.sender) if wanted(case)]
     return [case for case in problems.of_branch(work, message.sender, branches[0]) if wanted(case)]
-
-
-def _months(message: Message) -> list[date]:
-    """The months that were asked about and have begun, by their first days."""
-    since = date(message.today.year, 1, 1) if message.says(Cue.WHICH_MONTH) else message.today
-    first, last = period_of(message) or (since, message.today)
-    months = [date(first.year, month, 1) for month in range(first.month, 13)]
-    return [month for month in months if month <= min(last, message.today)] or months[:1]
 
 
 def _incomplete(work: Work, branch: str, months: Sequence[date]) -> list[str]:

@@ -17,6 +17,7 @@ from bot.store.work import Work
 
 AHEAD = timedelta(days=6)
 BEFORE = timedelta(days=13)
+A_YEAR = timedelta(days=365)
 
 
 class Readership(StrEnum):
@@ -104,12 +105,17 @@ def branches_for(work: Work, by: Person, asked: str, audience: Readership, today
     return [name]
 
 
-def next_session(work: Work, house: House, branch: str, today: date) -> date:
+def next_session(work: Work, house: House, branch: str, today: date, event: Event | None = None) -> date:
     """The day whose sign-in sheet is meant where none is said: of today's session or the next one, else of the last.
 
     Where none is known it is the study of the coming Friday, for which a sheet can be printed beforehand.
     """
     known = [one.held_on for one in work.records.find(branch, today - BEFORE, today + AHEAD)]
+    if event not in (None, Event.FRIDAY_STUDY):
+        known = [
+            one.held_on for one in work.records.find(branch, today - A_YEAR, today + A_YEAR, event=event)
+        ]
     to_come = [day for day in known if day >= today] or known[-1:]
+    to_come = [] if event is Event.FRIDAY_STUDY else to_come
     fridays = (day for day in days(today, today + AHEAD) if house.calendar.is_study_friday(day))
     return to_come[0] if to_come else next(fridays, today)

@@ -10,7 +10,8 @@ from bot.affairs.house import House
 from bot.affairs.notices import opening
 from bot.affairs.nudges import Nudge, reached_in
 from bot.domain import permissions
-from bot.domain.people import Office, Person, Role
+from bot.domain.activity import THERE, Presence
+from bot.domain.people import Office, Person, Role, Status
 from bot.domain.refusal import NotAllowed
 from bot.store.promises import Promise
 from bot.store.work import Work
@@ -80,6 +81,34 @@ def to_members(by: Person, people: Iterable[Person], words: str, today: date) ->
     text = f"【支部通知】{words}\n（{wording.comrade(by)}发）"
     reached = (one for one in people if offices & permissions.RECORDING or one.group == by.group)
     return [Nudge(one, text) for one in reached if one != by and one.branch == by.branch]
+
+
+def those_who(work: Work, house: House, by: Person, who: str, on: date) -> list[Person]:
+    """Of his branch: those of a standing, who owe study, or who are `on_leave` or were `away` that day, as far as he may know it.
+
+    Raises:
+        NotAllowed
+    """
+    members = work.people.roster().members(by.branch, work.today)
+    if who in tuple(Status):
+        return [one for one in members if one.status == who]
+    if who == "make_up":
+        return [one.person for one in nudges.owing_study(work, house, by, work.today)]
+    nudges.require_knowing_who(work, by, work.today)
+    leaves = work.studies.leaves_of_branch(by.branch, on, on) if who == "on_leave" else []
+    accounts = {one.account for one in leaves if one.state in ("pending", "approved")}
+    for session in work.records.on_day(by.branch, on):
+        marks = work.records.attendance(session.id)
+        accounts |= {
+            one.account
+            for one in marks
+            if (one.presence not in THERE if who == "away" else one.presence is Presence.ON_LEAVE)
+        }
+    return [
+        one
+        for one in members
+        if one.account in accounts and permissions.may_read_records(by, one, work.today)
+    ]
 
 
 def passed_on(by: Person, people: Iterable[Person], words: str) -> list[Nudge]:

@@ -64,7 +64,7 @@ def owing_study(work: Work, house: House, by: Person, today: date, on: date | No
         NotAllowed
     """
     permissions.require_logging(by, Activity(by.branch, Event.GROUP_MEETING, today, group=by.group), today)
-    _require_knowing_who(work, by, today)
+    require_knowing_who(work, by, today)
     members = work.people.roster().due(by.branch, today)
     found = []
     for person in members:
@@ -74,7 +74,7 @@ def owing_study(work: Work, house: House, by: Person, today: date, on: date | No
     return found
 
 
-def _require_knowing_who(work: Work, by: Person, today: date) -> None:
+def require_knowing_who(work: Work, by: Person, today: date) -> None:
     """Who may read nobody's record would be told that nobody owes anything.
 
     Raises:
@@ -154,7 +154,7 @@ def without_pledge(
         NotAllowed
     """
     permissions.require_bookkeeping(by, by.branch, today)
-    _require_knowing_who(work, by, today)
+    require_knowing_who(work, by, today)
     lacks = {
         one.what: one.named
         for one in lacking.of_branch(work, house, by, "pledge", by.branch, today.year, today)
@@ -174,7 +174,7 @@ def short_of(work: Work, house: House, by: Person, duty: str, branch: str, today
     Raises:
         NotAllowed
     """
-    _require_knowing_who(work, by, today)
+    require_knowing_who(work, by, today)
     if duty == "talk" and not permissions.may_read_talks(by, branch, today):
         raise NotAllowed("支部书记")
     return [

@@ -33,6 +33,7 @@ from bot.conversation.joining import joined
 from bot.conversation.leave_given_back import for_another_day
 from bot.conversation.leave_of_others import told_by_their_leader
 from bot.conversation.leave_recalled import only_the_question
+from bot.conversation.leaves_sorted import of_those_described
 from bot.conversation.missed import keep_as_missed
 from bot.conversation.of_a_known_problem import one_problem
 from bot.conversation.problem_named import by_the_list
@@ -100,6 +101,7 @@ def own_matter(
     usual = partial(_as_usual, message, understanding, parts, work)
     parts = (
         and_what_is_tacked_on(as_said, usual, work)
+        or of_those_described(as_said, usual, work)
         or of_each_request(as_said, usual, work)
         or of_the_listed(as_said, usual, work)
         or parts

@@ -10,10 +10,12 @@ from bot.chat import Reply
 from bot.conversation import namesakes, put_off
 from bot.conversation.behind import these
 from bot.conversation.router import Message, Proposal
+from bot.conversation.slots import day_of
 from bot.conversation.who_owes import posts_told
 from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office, Person
 from bot.language.exactly.addressees import BUT, MEMBERS, THE_SAME, circles_of, is_to_nobody_yet
 from bot.language.exactly.addressing import INSPECTORS, PASSED_ON, TO
+from bot.language.exactly.those_meant import ON, WHO
 from bot.language.intents import SAID, Slots
 from bot.language.slots.nudging import ONLY, WORDS
 from bot.store.work import Work
@@ -38,6 +40,8 @@ def in_own_words(message: Message, work: Work) -> Reply | Proposal:
         nobody = (
             "这样就没有人要通知了，没有发。"
             if BUT in message.slots
+            else "按登记没有这样的同志，没有发。也可以直接说名字，如“通知某某：……”。"
+            if WHO in message.slots
             else "这几位不归您通知，没有发。请直接和本人说。"
         )
         twice = (
@@ -101,7 +105,7 @@ def _nudges(circle: Message, work: Work) -> list[Nudge]:
     if to == MEMBERS:
         return notices_in_words.to_all_members(work, by, words, circle.today)
     if to is not None:
-        return notices_in_words.to_members(by, _addressed(circle), words, circle.today)
+        return notices_in_words.to_members(by, _addressed(circle, work), words, circle.today)
     return notices_in_words.to_secretaries(work, by, words, circle.today, posts_told(circle))
 
 
@@ -119,6 +123,8 @@ def _name_of(circle: Message, people: Sequence[Person]) -> str:
         return wording.listed(namesakes.told_apart(known, one) for one in people)
     if len(people) <= MOST_NAMES:
         return wording.listed(one.name for one in people)
+    if WHO in circle.slots:
+        return f"{wording.listed(one.name for one in people[:MOST_NAMES])}等"
     group = circle.slots.get("group")
     return f"{wording.group_name(group)}的同志" if group else "本支部同志"
 
@@ -136,8 +142,12 @@ def but_the_spared(message: Message, meant: Sequence[Nudge]) -> list[Nudge]:
     return [one for one in meant if {one.person.name, one.person.branch}.isdisjoint(spared)]
 
 
-def _addressed(circle: Message) -> list[Person]:
+def _addressed(circle: Message, work: Work) -> list[Person]:
     slots, today = circle.slots, circle.today
+    if WHO in slots:
+        return notices_in_words.those_who(
+            work, circle.house, circle.sender, slots[WHO], day_of(circle, ON) or today
+        )
     offices = {"committee": COMMITTEE_OFFICES, "leaders": {Office.GROUP_LEADER}}.get(slots[TO])
     return [
         one

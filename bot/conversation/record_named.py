@@ -1,5 +1,7 @@
 """Who has several records and names one of them means that one, not the newest [decision 56]. It is always shown first."""
 
+from dataclasses import replace
+
 from bot import wording
 from bot.affairs import records
 from bot.affairs.problems import on_roster
@@ -10,7 +12,14 @@ from bot.conversation.put_otherwise import with_any_change
 from bot.conversation.router import Message
 from bot.domain.activity import Presence
 from bot.domain.ledger import Application, Dues, Grade, Pledge, Service
-from bot.language.context.which_record import Entered, Pointed, Traits, may_point, pointed_at
+from bot.language.context.which_record import (
+    Entered,
+    Pointed,
+    Traits,
+    may_point,
+    of_more_than_a_plan,
+    pointed_at,
+)
 from bot.language.intents import Asked, Choice, Intent, Reading, Sure, Understanding
 from bot.language.marking.marks import DAY
 from bot.language.marking.said import MOST_CHOICES, Said
@@ -32,6 +41,7 @@ def of_one_of_several(message: Message, alone: Understanding, said: Said, work: 
         return None
     is_sure = alone.asked is None and alone.sure is Sure.QUITE
     intents = {one.intent for one in alone.readings}
+    intents -= {Intent.CANCEL_MEETING} if of_more_than_a_plan(said.words) else set()
     if (is_sure and not intents <= _TAKEN_FOR | _IF_IT_CHANGES) or message.particulars.is_of_a_problem:
         return None
     row = records.of_his_own(work, message.sender, message.at, LATELY)
@@ -141,6 +151,10 @@ def _people(entry: OwnRecord, work: Work) -> tuple[str, ...]:
 
 
 def traits(entry: OwnRecord, message: Message, work: Work) -> Traits:
+    return replace(_traits(entry, message, work), is_fresh=message.at - entry.recorded_at <= JUST)
+
+
+def _traits(entry: OwnRecord, message: Message, work: Work) -> Traits:
     entered, session, study, leave = entry.recorded_at.date(), entry.activity, entry.study, entry.leave
     if leave is not None:
         whose = message.roster.person(leave.account)

@@ -1,16 +1,25 @@
 """Words whose day, hour or branch leans on our last answer are heard as if they had been said in full [decision 161]."""
 
 from dataclasses import replace
+from datetime import timedelta
 
+from bot import wording
+from bot.affairs.study import is_study_day
 from bot.conversation.hearing import Heard, Listener
 from bot.conversation.last_exchange import FRESH
+from bot.domain import permissions
+from bot.domain.activity import Event, State
 from bot.language.context import by_the_card, near_it
+from bot.language.context.last_but_one import MAY_COUNT_BACK, counted_back
 from bot.language.context.subject import catchwords
+from bot.language.intents import Intent
 from bot.store.work import Work
+
+A_YEAR = 360
 
 
 def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
-    for way in (_with_its_month, _with_its_labels, _with_its_branch):
+    for way in (_with_its_month, _with_its_labels, _with_its_branch, _with_its_day):
         heard = way(heard, listener, work)
     return heard
 
@@ -50,3 +59,31 @@ def _with_its_branch(heard: Heard, listener: Listener, work: Work) -> Heard:
     said = listener.reader(heard.roster).marked(heard.typed, by, incoming.at)
     words = catchwords.of_that_branch(said, last[0].text) if last is not None else ""
     return listener.hear(replace(incoming, text=words), heard.roster) if words else heard
+
+
+def _with_its_day(heard: Heard, listener: Listener, work: Work) -> Heard:
+    """Of the session before the last; and of the last for a file, as every answer finds that one itself [decision 171]."""
+    incoming, by = heard.incoming, heard.speaker
+    if by is None or incoming.tap or not MAY_COUNT_BACK.search(heard.text):
+        return heard
+    said = listener.reader(heard.roster).marked(heard.text, by, incoming.at)
+    counted, branch, today = counted_back(said), said.branch_name() or by.branch, said.today
+    wants_a_file = all(one.intent is Intent.EXPORT for one in heard.sense.understanding.readings)
+    if counted is None or (counted.steps == 1 and not wants_a_file):
+        return heard
+    if branch != by.branch and not permissions.may_rank(by):
+        return heard
+    on_record = work.records.find(branch, today - timedelta(days=A_YEAR), today, event=counted.event)
+    group = said.group() or (by.group if branch == by.branch else None)
+    days = {
+        one.held_on
+        for one in on_record
+        if one.state is not State.PLANNED and (group is None or one.group in (None, group))
+    }
+    if counted.event is Event.FRIDAY_STUDY:  # also where nobody has logged it yet
+        lately = (today - timedelta(days=back) for back in range(1, 7 * counted.steps + 1))
+        days |= {one for one in lately if is_study_day(work, said.calendar, branch, one)}
+    if len(days) < counted.steps:
+        return heard
+    words = f"{counted.before}{wording.full_day(sorted(days)[-counted.steps])}{counted.behind}"
+    return listener.hear(replace(incoming, text=words), heard.roster)

@@ -26,7 +26,7 @@ _last_meeting = Prepared(
     .where(or_(*(_a.state == one.value for one in (State.LOGGED, State.CONFIRMED, State.PLANNED))))
     .where(_a.due.is_not(None) | _a.starts_at.is_not(None))
     .order_by(_a.recorded_at.desc(), _a.due.is_(None), _a.id.desc())
-    .limit(1)
+    .limit(bindparam("most"))
 )
 _marked_by_him = (
     _m.recorded_by == bindparam("account"),
@@ -126,7 +126,7 @@ class Own:
         with_a_mark = {one.study for one in marks if one.study is not None}
         talks = {(one.recorded_at, one.talk.on): one for one in told if one.talk is not None}
         found = [
-            *self._meeting(account, since),
+            *self._meeting(account, since, MOST),
             *self._signed_in(account, since),
             *marks,
             *(one for one in told if one.kind in ("study", "leave") and one.study not in with_a_mark),
@@ -190,8 +190,8 @@ class Own:
     def _his(self, account: str, since: datetime) -> dict[str, object]:
         return {"account": account, "member": self._work.people.member_id(account), "since": since}
 
-    def _meeting(self, account: str, since: datetime) -> list[OwnRecord]:
-        rows = _last_meeting(self._work.connection, account=account, since=since)
+    def _meeting(self, account: str, since: datetime, most: int = 1) -> list[OwnRecord]:
+        rows = _last_meeting(self._work.connection, account=account, since=since, most=most)
         return [OwnRecord("activity", id_, at, activity=self._work.records.get(id_)) for id_, at in rows]
 
     def _marks(self, account: str, since: datetime, most: int) -> list[OwnRecord]:

@@ -99,3 +99,11 @@ _GIVES_IN = phrase("(?:算了[，。 ]*|那?还是)(?:那|就|还是|给[他她]
 def gives_in(words: str) -> bool:
     """算了批了吧 only sounds like a question."""
     return _GIVES_IN.fullmatch(words) is not None
+
+
+_A_REQUEST = phrase("(?m)^(?:批假：|[0-9]+\\. |【请假申请】[^0-9]|[^：，\\n]{2,12}：[0-9]).*请假.*$")
+
+
+def requests_in(shown: str) -> list[str]:
+    """The lines of an answer or a push that each tell of one."""
+    return _A_REQUEST.findall(shown)

@@ -33,7 +33,7 @@ class Entered(Enum):
     PLEDGE = "(?:先锋)?创绩"
     GRADE = "评分"
     APPLICATION = "申报"
-    MEETING = "会议"
+    MEETING = "会议|预告|(?<![^的个])会(?=那|$)"
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,6 +48,7 @@ class Traits:
     reason: Reason | None = None
     minutes: int | None = None
     topic: str = ""
+    is_fresh: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,12 +97,19 @@ _WORDLESS = phrase(
     f"[那这]一?[条个次笔张天]|登记|记录|[写说记登填报搞弄点发]错?|错|麻烦|帮我|给我|一下|同志|自己|学习?|[我请把的了吧啊哈呀就也先还是要得和跟与、：给]|{PART}"
 )
 _MARKS = phrase(f"{DAY}|{PERIOD}|{EVENT}|{NAME}|{LENGTH}")
-_AND = phrase(f"(?<!^)(?<![我把])[和跟、](?!{NAME})")
+_JUST_NOW = phrase("[把我]*刚[才刚]?(?:登记?|[的那这了吧])*")
+_AND = phrase(f"(?<!^)(?<![我把])[和跟、](?!{NAME})|(?<!{NAME})、")
 
 
 def may_point(text: str) -> bool:
     """A first look, before its words are marked."""
     return len(text) <= LONGEST and _MAY_BE.search(text) is not None
+
+
+def of_more_than_a_plan(words: str) -> bool:
+    """撤销签到，党课预告保留 calls no meeting off."""
+    others = (one for kind, one in _KINDS.items() if kind is not Entered.MEETING)
+    return "撤" in words and "预告" in words and ("除了" in words or any(one.search(words) for one in others))
 
 
 def pointed_at(said: Said, row: Sequence[Traits]) -> Pointed | None:
@@ -131,6 +139,8 @@ def _taken_back(
         of_all = _ALL.search(said.marks.plain(_MARKS.sub("", clause))) is not None
         for called in _AND.split(_ALL.sub("", clause) if of_all else clause):
             fits = _fitting(said, called, row, free)
+            if of_all and _JUST_NOW.fullmatch(called):
+                fits = _made_just_now(clause, row, free)
             names_any = names_any or of_all or fits is not None
             if fits is None:
                 fits = free if of_all or beside or spares else []
@@ -145,6 +155,12 @@ def _taken_back(
         return None
     bare = not beside and not any(_beside_its_kind(said, one) for one in going)
     return Pointed(tuple(sorted(meant)), is_open, spares=spares, only_by_kind=bare)
+
+
+def _made_just_now(clause: str, row: Sequence[Traits], free: list[int]) -> list[int]:
+    """刚才两条都…: the last two; without a number all of the last minutes."""
+    many = 2 if re.search("[两俩2]", clause) else 3 if re.search("[三仨3]", clause) else 0
+    return free[-many:] if many else [at for at in free if row[at].is_fresh]
 
 
 def _of_the_kind_spared(fits: list[int], row: Sequence[Traits], free: list[int]) -> list[int]:
@@ -192,6 +208,7 @@ def _fitting(
     part, rest = said.part(called), said.marks.plain(_MARKS.sub("", called))
     kinds = {kind for kind, words in _KINDS.items() if words.search(rest)}
     place = next((at for at, words in reversed(_PLACES.items()) if words.search(rest)), None)
+    place = next((at for at in (0, 1, 2) if _PLACES[at].search(rest)), place)  # 刚才第一条
     place = -2 if _PLACES[-2].search(rest) else place
     why = away.reason(part.words)
     for words in (*_KINDS.values(), _PLACES[-2], *_PLACES.values(), _REASON, _CALLED_OFF):
@@ -214,6 +231,7 @@ def _fitting(
     fits = [
         at for at in fits if not row[at].names or row[at].kind is not Entered.LEAVE
     ] or fits  # his own first
+    fits = [at for at in fits if "刚" in called and row[at].is_fresh] or fits
     place = 1 if "中间" in called and len(fits) == 3 else place
     if place is not None and len(fits) > 1:
         fits = [fits[place]] if place < len(fits) else []

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office
 from bot.domain.permissions import OVERSEEING, RECORDING
 from bot.language.exactly.addressing import INSPECTORS, PASSED_ON, TO, all_named
+from bot.language.exactly.those_meant import ON, WHO
 from bot.language.intents import Slots, Values
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.marks import BRANCH, NAME
@@ -23,7 +24,7 @@ MEMBERS = "members"
 """To all of the branches that are named, and not to their secretaries alone."""
 THE_SAME = "the same"
 """To those who got his last notice."""
-OF_A_CIRCLE = (TO, "names", "group", ONLY, POST, BOTH)
+OF_A_CIRCLE = (TO, "names", "group", ONLY, POST, BOTH, WHO, ON)
 
 LONGEST, LONGEST_ROW = 12, 200
 """So many characters name a circle at most, and all of them."""
@@ -32,7 +33,7 @@ _POSTS = "组织委员|宣传委员|纪检委员|党务干部"
 _WHO_OF_THEM = f"(?P<secretary>(?:支部)?书记(?!员))?(?:[和、跟及]?(?P<post>{_POSTS}))?们?"
 _BRANCHES = phrase(
     f"(?P<which>[^：。，]{{1,60}}?支部(?:[、和跟与及 ]?第?[0-9{CHINESE}]{{1,3}}党?支部)*)"
-    f"(?:的?(?P<members>(?:全体|所有)?(?:党员|同志|人)们?)(?=[，： ]|$)|(?:的(?=书记|{_POSTS}))?{_WHO_OF_THEM})"
+    f"(?:的?(?P<members>(?:全体|所有)?(?:党员|同志|人)们?(?=[，： ]|$)|(?:全体|所有)(?:党员(?!大会)|同志)们?)|(?:的(?=书记|{_POSTS}))?{_WHO_OF_THEM})"
 )
 _ALL_BUT_THESE = phrase(f"[以之]外的(?:其[他余]|各|所有)?(?:党?支部的?)?{_WHO_OF_THEM}")
 _EXCEPT = phrase("^除了?")
@@ -42,6 +43,7 @@ _OF_EVERY_BRANCH = phrase(
 )
 _LEADERS = phrase("党?小?组长")
 _EVERYBODY = phrase("(?:[两三]个|各个?)党?小?组(?![长会织]|的?(?:组长|负责人))|其[他余]的?(?:党员|同志)")
+_THE_WHOLE_UNIT = phrase("全(?:院|机关|单位)的?(?:全体|所有)?党员(?:同志)?们?(?!大会)")
 _INSPECTORS = phrase("(?:各位?|全体|所有)?检查员们?")
 _AND = phrase("(?:同志)?们?(?:还有|以及|[、和跟与及])")
 _PAUSE = phrase("(?:同志)?们?[， ]*")
@@ -126,6 +128,8 @@ def circle_at(words: str, at: int, said: Said) -> tuple[Values, int] | None:
 def _of_the_organ(words: str, at: int, said: Said) -> tuple[Values, int] | None:
     if found := _INSPECTORS.match(words, at):
         return {TO: INSPECTORS}, found.end()
+    if found := _THE_WHOLE_UNIT.match(words, at):
+        return {TO: MEMBERS}, found.end()
     if found := _OF_EVERY_BRANCH.match(words, at):
         return _post(found), found.end()
     found = _BRANCHES.match(words, at)

@@ -7,6 +7,7 @@ from bot.domain.activity import Event
 from bot.language.choice.offering import shall_i
 from bot.language.exactly.arrived import of_notices, whether_it_arrived
 from bot.language.exactly.as_dictated import as_dictated
+from bot.language.exactly.as_ordered import as_ordered
 from bot.language.exactly.at_year_end import may_be_of_all, of_all_branches
 from bot.language.exactly.away_from_it import may_have_one_away, with_who_is_away
 from bot.language.exactly.beside_a_question import with_its_deed
@@ -24,7 +25,9 @@ from bot.language.exactly.no_such_branch import of_no_such_branch
 from bot.language.exactly.not_his_own import MAY_BE_FOR_OTHERS, not_his_own
 from bot.language.exactly.not_kept import may_be_of_nothing_kept, of_nothing_kept
 from bot.language.exactly.one_duty import of_one_duty
+from bot.language.exactly.order_to_tell import MAY_BE_AN_ORDER
 from bot.language.exactly.our_words import what_a_word_means
+from bot.language.exactly.plain_reminder import MAY_BE_A_REMINDER, plain_reminder
 from bot.language.exactly.points_given import MAY_GIVE_POINTS, points_given
 from bot.language.exactly.put_off import MAY_BE_PUT_OFF, with_its_moment
 from bot.language.exactly.relaying import passed_on
@@ -71,10 +74,18 @@ class Closely:
     names: Sequence[str]
 
     def read(self, text: str) -> Understanding:
-        usual = self._read(text)
+        usual = self._as_told(text)
+        if MAY_BE_A_REMINDER.search(text):
+            usual = plain_reminder(self.marked(text), usual)
         if MAY_TELL_ALL.search(text):
             usual = with_all_that_is_told(self.marked(text), usual, self.plainly)
-        return with_its_moment(self.marked(text), usual, self._read) if MAY_BE_PUT_OFF.search(text) else usual
+        return (
+            with_its_moment(self.marked(text), usual, self._as_told) if MAY_BE_PUT_OFF.search(text) else usual
+        )
+
+    def _as_told(self, text: str) -> Understanding:
+        usual = self._read(text)
+        return as_ordered(self.marked(text), usual, self.marked) if MAY_BE_AN_ORDER.search(text) else usual
 
     def _read(self, text: str) -> Understanding:
         """Of the words that stand; but a word for somebody goes out as it was said."""

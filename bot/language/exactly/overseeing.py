@@ -111,6 +111,9 @@ def for_a_report(said: Said, understanding: Understanding) -> Understanding | No
     return None
 
 
+_WHICH_OF_THEM = phrase("的(?:问题|整改|有)|哪[些几]")
+
+
 def of_those_he_oversees(said: Said, understanding: Understanding) -> Understanding | None:
     """None where it is about something else, or not for this person."""
     roles, words = said.speaker.roles, said.words
@@ -163,7 +166,8 @@ def of_those_he_oversees(said: Said, understanding: Understanding) -> Understand
         return Understanding((reading(Intent.NOTIFY, what="branches", **to),))
     if len(branches) == 1 and said.puts_a_question and _OF_PROBLEMS.search(words):
         who = (one for one in understanding.readings[1:] if one.intent is Intent.OTHER)  # …，书记是谁
-        return Understanding((Reading(Intent.QUERY_ITEMS, {"branch": branches[0]}), *who))
+        state = first.slots.get("state") if _WHICH_OF_THEM.search(words) else None
+        return Understanding((reading(Intent.QUERY_ITEMS, branch=branches[0], state=state), *who))
     return widened(said, understanding)
 
 

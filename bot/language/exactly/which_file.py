@@ -141,7 +141,7 @@ def _period(said: Said, document: str) -> dict[str, str] | None:
         year = said.year()
         return {"from": f"{year}-01-01", "to": f"{year}-12-31"} if year and year <= said.today.year else None
     if document not in _OF_ONE_DAY:
-        period = said.span(Tense.PAST) if said.first(PERIOD) is not None else None
+        period = said.span(Tense.PAST) if said.first(PERIOD) or len(list(said.values(DAY))) != 1 else None
         return period if period is not None and period["from"] <= str(said.today) else None
     said = said.part(_WHEN_IT_IS_NEEDED.sub("", said.text)) if document != "sign_in" else said
     past, coming = said.span(Tense.PAST), said.span(Tense.FUTURE)

@@ -46,7 +46,7 @@ _TELLS_ANOTHER = phrase(f"{_PLEASE}(?:告诉|转告|跟)")
 _JOINT = phrase("(?P<plainly>，?(?:还有|以及|加上|抄送)|[、和跟与及+/])|(?P<pause>[， ])?")
 _OURS = phrase("(?:[我咱]们?(?:支部)?|(?:机关党委|支部)的?|其[他余]的?|别的)?")
 _LABEL = phrase(
-    "的?(?:[两三四五六七八][个位](?:人|同志|书记)?|[俩仨]人?|(?:各位|其[他余]的?)同志|全体(?:同志)?|同志们?|们|的人|大伙儿?)?(?:的(?=都|还有|也|$))?"
+    "的?(?:[两三四五六七八][个位](?:人|同志|书记)?|[俩仨]人?|(?:各位|其[他余]的?)同志|全体(?:同志)?|同志们?|们|的人|大伙儿?|(?<=组)[党成]员们?(?!大会))?(?:的(?=都|还有|也|$))?"
 )
 _IS_FOR_THEM = phrase("(?:[今明后]天|[上下]午|下?周.)*(?:来(?![不找])|带|抓紧)(?![^，。]*[了过])")
 _TELLS_WHICH = ("支部", "支部的", "检查员")
@@ -77,7 +77,7 @@ _MAY_BE_TAKEN_FOR = frozenset({Intent.NOTIFY, Intent.OTHER, Intent.HELP, Intent.
 
 
 @dataclass(frozen=True, slots=True)
-class _Addressees:
+class RowOfThem:
     """`is_plain` unless names run together or follow a mere pause."""
 
     circles: list[Values]
@@ -192,7 +192,7 @@ def _orders(words: str, said: Said) -> Iterator[_Order]:
 
 def _order_at(words: str, at: int, said: Said) -> _Order | None:
     before = _BEFORE.match(words, at)
-    for row in reversed([*_rows(words, before.end() if before else at, said)]):
+    for row in reversed([*rows_at(words, before.end() if before else at, said)]):
         if before and before["tell"]:
             end = row.end if _ends_there(words, row) else None
         else:
@@ -203,7 +203,7 @@ def _order_at(words: str, at: int, said: Said) -> _Order | None:
     return None
 
 
-def _ends_there(words: str, row: _Addressees) -> bool:
+def _ends_there(words: str, row: RowOfThem) -> bool:
     """Not so 告诉赵磊，孙涛住院了, nor 通知二组没补学的."""
     if _IS_OF_THE_ROW.match(words, row.end):
         return False
@@ -213,7 +213,7 @@ def _ends_there(words: str, row: _Addressees) -> bool:
     return bool(row.is_plain or is_one_breath or _ENDS_THE_ROW.match(words, row.end))
 
 
-def _rows(words: str, at: int, said: Said) -> Iterator[_Addressees]:
+def rows_at(words: str, at: int, said: Said) -> Iterator[RowOfThem]:
     """Each that begins there, the shortest first."""
     circles: list[Values] = []
     is_plain, has_a_pause, is_joined = True, False, False
@@ -230,7 +230,7 @@ def _rows(words: str, at: int, said: Said) -> Iterator[_Addressees]:
             if words[found[1] : end] == "的" and not words.startswith(("都", "还有", "也"), end)
             else end
         )
-        yield _Addressees(joined_up(circles), end, is_plain, has_a_pause)
+        yield RowOfThem(joined_up(circles), end, is_plain, has_a_pause)
         joint = _JOINT.match(words, end)
         if joint is None:
             return
@@ -254,7 +254,7 @@ def _without_the_spared(said: Said) -> tuple[str, list[str]]:
             one for one in before.finditer(head) if any(0 < at - one.end() <= A_FEW_WORDS for at in places)
         )
         for begins in near:
-            for row in reversed([one for one in _rows(words, begins.end(), said) if not one.has_a_pause]):
+            for row in reversed([one for one in rows_at(words, begins.end(), said) if not one.has_a_pause]):
                 ends, named = behind.match(words, row.end), named_in(row.circles)
                 if ends is None or not named:
                     continue
@@ -282,7 +282,7 @@ def told_as_well(said: Said) -> list[Values]:
     """王芳那儿也说一声: those who are to get what has just gone out."""
     words = said.words
     for at in range(len(words)) if len(words) <= A_FEW_WORDS and not said.asks else ():
-        for row in [*_rows(words, at, said)][-1:]:
+        for row in [*rows_at(words, at, said)][-1:]:
             rest = f"{words[:at]}，{words[row.end :]}"
             return (
                 row.circles

@@ -192,7 +192,7 @@ def _note(said: Said, readings: Readings) -> Readings:
     ends_there = (note and note in "，".join(more)) or _THEN_A_REMARK.fullmatch(note)
     if reminds and more and ends_there and _follows_the_wish(said, first):
         return (_with(one, {"note": first.rstrip("哈啊呀吧哦")}),)  # not what is said beside it
-    if reminds and note.endswith(("还有", "和", "跟", "以及")):
+    if reminds and (note.endswith(("还有", "和", "跟", "以及")) or note.startswith(f"后{first}")):
         return readings
     return (_with(one, {"note": _from_a_whole_word(said, one, note)}),) if note else readings
 

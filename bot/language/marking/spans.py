@@ -40,7 +40,9 @@ _PARTS = {
     "下半月": (16, 31),
 }
 _PART_OF_A_MONTH = phrase(f"({PERIOD})的?({'|'.join(_PARTS)})")
-_SOME_MONTHS = phrase(f"({NUMBER})(?:[到至~-]|(?<=..)[、和]|(?:、{NUMBER}){{1,4}}、)({PERIOD})")
+_SOME_MONTHS = phrase(
+    f"({NUMBER})(?:[到至~-]|(?<=..)[、和]|、(?=.[^：，。]*$)|(?:、{NUMBER}){{1,4}}、)({PERIOD})"
+)
 _NEIGHBOURS = phrase("(?<![十一二三四五六七八九0-9])(?:([一二三四五六七八])([二三四五六七八九]))(月|季度)")
 
 
@@ -140,7 +142,8 @@ class Spans:
         month: DaySpan = self.marks.value(said[2])
         last, begins = month.span(self.today, self.tense)[1], self.marks.value(said[1])
         is_a_month = month.unit == "month" and month.number is not None and begins in range(1, last.month)
-        return (date(last.year, int(begins), 1), last) if is_a_month else None
+        is_a_row = said.start() > 0 or said[0][1:-1] != "、" or begins == last.month - 1  # not 1、11月…
+        return (date(last.year, int(begins), 1), last) if is_a_month and is_a_row else None
 
     def _first_quarters(self, said: re.Match[str]) -> Span | None:
         """前三季度"""

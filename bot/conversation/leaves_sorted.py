@@ -1,0 +1,86 @@
+"""公务的批，家事的不批; 前两个同意: the requests that are so described, all on one card [decision 170]."""
+
+from collections.abc import Sequence
+
+from bot import wording
+from bot.affairs import decisions, leave_requests
+from bot.affairs.decisions import Matter
+from bot.conversation.by_themselves import noted
+from bot.conversation.for_others import shown_first
+from bot.conversation.read_anew import AsUsual, is_his_own, plainly_read
+from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_before_the_notice
+from bot.conversation.which_request import CHOSEN
+from bot.language.context import rulings
+from bot.language.context.verdicts import Verdict
+from bot.language.context.which_leaves import AskedFor, may_sort_them, sorted_out, tells_which
+from bot.language.intents import Intent, PartSaid, Reading, Understanding
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import reading
+from bot.store.work import Work
+
+_DEEDS = {Verdict.YES: Intent.APPROVE, Verdict.NO: Intent.REFUSE}
+
+
+def of_those_described(message: Message, as_usual: AsUsual, work: Work) -> tuple[PartSaid, ...]:
+    """Nothing where `as_usual` decides on just these, or asks for a leave."""
+    by = message.sender
+    if not (by.offices or by.roles) or not is_his_own(message) or not may_sort_them(message.text):
+        return ()
+    said = message.reader.marked(message.text, by, message.at)
+    requests = leave_requests.waiting(work, by, message.today) if tells_which(said) else []
+    waiting = [AskedFor(one.person, one.leave) for one in requests]
+    if not waiting or _may_be_of_a_problem(message, work):
+        return ()
+    verdicts = sorted_out(said, waiting, _listed(message, waiting, work))
+    usual = plainly_read(as_usual) if verdicts is not None else []
+    if verdicts is None or any(one.intent is Intent.LEAVE for one in usual):
+        return ()
+    meant = {one: _DEEDS[verdicts[one]] for one in waiting if verdicts.get(one) in _DEEDS}
+    if meant == _decided_by(usual, waiting):
+        return ()
+    if not meant:
+        return () if verdicts else (PartSaid(message.text, noted(_none_is_so(waiting))),)
+    return tuple(
+        PartSaid(one.person.name, Understanding((_as_a_reading(one, deed),))) for one, deed in meant.items()
+    )
+
+
+def _may_be_of_a_problem(message: Message, work: Work) -> bool:
+    others = [] if message.says(Cue.LEAVE) else decisions.of(work, message.sender, message.today)
+    return any(one.matter is not Matter.SIGNATURE for one in others)
+
+
+def _listed(message: Message, waiting: Sequence[AskedFor], work: Work) -> list[AskedFor]:
+    """Line by line; none where one of the list has been decided since, for then its places tell nothing."""
+    lines = rulings.requests_in(shown_before_the_notice(message, work))
+    each = [
+        [one for one in waiting if one.person.name in line and wording.leave(one.leave) in line]
+        for line in lines
+    ]
+    return [one[0] for one in each] if all(len(one) == 1 for one in each) else []
+
+
+def _decided_by(readings: Sequence[Reading], waiting: Sequence[AskedFor]) -> dict[AskedFor, Intent]:
+    """Without those of which he would be asked which."""
+    found: dict[AskedFor, Intent] = {}
+    for read in readings:
+        name, day = read.slots.get("name"), read.slots.get("date")
+        fits = [
+            one
+            for one in waiting
+            if read.intent in _DEEDS.values() and read.slots.get("what", "leave") == "leave"
+            if name in (None, "all", one.person.name)
+            if day is None or str(one.leave.start) <= day <= str(one.leave.end)
+        ]
+        found |= dict.fromkeys(fits if name == "all" or len(fits) == 1 else (), read.intent)
+    return found
+
+
+def _as_a_reading(one: AskedFor, deed: Intent) -> Reading:
+    whose = {"name": one.person.name, CHOSEN: one.person.account}
+    return shown_first(reading(deed, what="leave", date=one.leave.start, event=one.leave.event, **whose))
+
+
+def _none_is_so(waiting: Sequence[AskedFor]) -> str:
+    return f"没有办：等您批的{len(waiting)}条请假里没有这样的。可以问“我的待办”。"

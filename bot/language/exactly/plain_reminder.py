@@ -1,0 +1,48 @@
+"""明天十点提醒我批高翔的假: what follows is all of it the reminder's words, whatever deed or hour it names [decision 169]."""
+
+from datetime import timedelta
+
+from bot.language.exactly.gists import GIST
+from bot.language.exactly.reminding import REMIND_ME, note_of, own_reminder
+from bot.language.intents import Intent, Understanding
+from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART, TIME
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+
+MAY_BE_A_REMINDER = phrase("提醒|[叫喊]我|闹钟")
+_REMINDER, MOST_WEEKS = "remind_me", 52
+_PLEASE = "(?:麻烦|请|你|记得|帮我|给我){0,3}"
+_IN_WEEKS = phrase(f"({NUMBER})个?(?:周|星期|礼拜)[之以]?后")
+_FROM_NOW = f"过{LENGTH}[之以]?后?|{LENGTH}[之以]?后|{_IN_WEEKS.pattern}"
+_WHEN = f"(?P<when>(?>(?:{DAY}|{PART}|{TIME}|{_FROM_NOW}|下班前){{1,3}}))"
+_ME = f"{REMIND_ME}(?>(?:(?:{NUMBER}|一)?[下声](?![班载单楼发]))?)"
+_NOTE = f"(?P<note>(?!{DAY}|{PART}|{TIME}|[的了过那这就别不吧啊呗哈好行可前之以左和也再我]|[上下]班|提前|记得)[^，。；？！ ]{{2,40}})"
+_FORMS = tuple(
+    map(
+        phrase,
+        (
+            f"{_PLEASE}{_WHEN}{_PLEASE}{_ME}[，： ]?{_NOTE}。?",
+            f"{_PLEASE}{_ME}(?P<when>{_FROM_NOW}){_NOTE}。?",
+            f"{_PLEASE}(?:设置?|定){NUMBER}?个(?:提醒|闹钟)[，： ]?{_WHEN}[， ]?{_NOTE}。?",
+            f"我{_WHEN}[要得]{_NOTE}，到时候?{_PLEASE}{_ME}。?",
+        ),
+    )
+)
+_IS_MORE = phrase(
+    "提醒(?![大各])|[叫喊]我|取消$|改[到成]|另外|还有|顺便|谢|不[对用]|每|忘|[吗么呢没]$|前[一两半0-9]|^一[次遍回]"
+)
+
+
+def plain_reminder(said: Said, usual: Understanding) -> Understanding:
+    """As `usual` where more is said than when and of what."""
+    found = next(filter(None, (one.fullmatch(said.text) for one in _FORMS)), None)
+    if found is None or any(one.intent is Intent.REFUSE_SECRET for one in usual.readings):
+        return usual
+    note, when = said.part(found["note"]), found["when"]
+    if (weeks := _IN_WEEKS.search(when)) and (many := int(said.marks.value(weeks[1]))) <= MOST_WEEKS:
+        when = when.replace(weeks[0], said.mark_of(said.today + timedelta(weeks=many)))
+    moment = own_reminder(said.part(f"{when}提醒我"))
+    if _IS_MORE.search(note.words) or not moment["date"] or moment["date"] < said.today:
+        return usual
+    slots = {**moment, "note": note_of(note), GIST: _REMINDER}
+    return Understanding((reading(Intent.NOTIFY, what=_REMINDER, **slots),))
