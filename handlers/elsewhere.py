@@ -24,6 +24,8 @@ def own_dues(message: Message, work: Work) -> Reply:
     months = [min(one, message.today.replace(day=1)) for one in months_asked(message)]
     lacking = [one for one in months if not registers.dues_complete(work, message.sender.branch, one)]
     when = wording.listed(f"{one.month}月" for one in lacking or months)
+    if len(months) > 2 and lacking in ([], months):
+        when = f"{months[0].month}月至{months[-1].month}月"
     if not lacking:
         return Reply(f"支部{when}党费已登记收齐，没有人欠交。")
     others = "其余月份都已收齐。" * (len(lacking) < len(months))

@@ -62,6 +62,8 @@ def send_own_record(message: Message, work: Work) -> Reply:
     """The same file as on his own page."""
     from bot.documents import own_record  # brings xlsxwriter along, which a start can do without
 
+    if name := message.slots.get("colleague"):
+        return Reply(f"个人记录的文件只能本人导出。要看情况，可以问“{name}今年的学习情况”。")
     year = min(int(message.slots.get("year", message.today.year)), message.today.year)
     made = own_record.make(work, message.house, message.sender, year, message.today)
     return Reply(_sent(f"您{year}年全年的个人记录", [made]), document=made)

@@ -53,6 +53,8 @@ def query_items(message: Message, work: Work) -> Reply | Question:
         state = "objection"
     if state == "open" and message.says(ProblemCue.THOSE_TO_VERIFY):
         state = "submitted"
+    if state == "open" and message.says(ProblemCue.THOSE_NOT_HANDED_IN):
+        state = "in_hand"
     if "severity" not in message.slots and (severity := message.particulars.severity_asked_for):
         message = replace(message, slots={**message.slots, "severity": severity})
     if len(several := message.slots.get(OF_BRANCHES, ())) > 1:
@@ -152,6 +154,7 @@ def _is_of(case: Case, inspection: Inspection) -> bool:
 def _in_state(message: Message, cases: Sequence[Case], state: str) -> list[Case]:
     of_state: dict[str, Callable[[Case], bool]] = {
         "open": lambda case: case.open,
+        "in_hand": lambda case: case.being_worked_on,
         "overdue": lambda case: _days_over(message, case) > 0,
         "submitted": lambda case: case.stage is Stage.SUBMITTED,
         "extension": lambda case: case.request is not None,
@@ -182,6 +185,7 @@ def _days_over(message: Message, case: Case) -> int:
 
 _STATES = {
     "open": "未销号",
+    "in_hand": "还没提交",
     "overdue": "逾期",
     "submitted": "待验收",
     "extension": "延期待批",

@@ -9,6 +9,7 @@ from bot.affairs import lacking, records, standings, turnouts
 from bot.affairs.turnouts import OfPerson
 from bot.chat import Reply
 from bot.conversation import namesakes, whom
+from bot.conversation.joining import joined
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import event_of, period_of
 from bot.domain.activity import THERE
@@ -33,7 +34,14 @@ NAMES, LATEST = 30, 5
     about="attendance",
 )
 def of_everybody(message: Message, work: Work) -> Reply:
-    today, branch = message.today, str(message.slots.get("branch", message.sender.branch))
+    named = message.slots.get("branches", ())
+    if len(named) > 1 and ALL not in named:
+        return joined([_of_a_branch(message, work, one) for one in named])
+    return _of_a_branch(message, work, str(message.slots.get("branch", message.sender.branch)))
+
+
+def _of_a_branch(message: Message, work: Work, branch: str) -> Reply:
+    today = message.today
     if branch == ALL:
         return Reply(
             "每个人的到会情况按支部查，请说是哪个支部。全院的可以问“全院到会率多少”“哪些支部周五学习还没登记”。"

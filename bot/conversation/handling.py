@@ -29,6 +29,7 @@ from bot.conversation.errands import with_a_stand_in
 from bot.conversation.for_others import shown_first
 from bot.conversation.hearing import MustWrite
 from bot.conversation.in_full import sentence_by_sentence
+from bot.conversation.its_account import with_its_account
 from bot.conversation.joining import joined
 from bot.conversation.leave_given_back import for_another_day
 from bot.conversation.leave_of_others import told_by_their_leader
@@ -106,9 +107,8 @@ def own_matter(
         or of_the_listed(as_said, usual, work)
         or parts
     )
-    parts = (
-        sentence_by_sentence(as_said, partial(_as_usual, message, understanding, parts, work), work) or parts
-    )
+    for second_look in (sentence_by_sentence, with_its_account):
+        parts = second_look(as_said, partial(_as_usual, message, understanding, parts, work), work) or parts
     matters = [one for part in parts for one in _each(message.about(part), part.understanding.readings)]
     if not may_write and not all(route_of(one, one.reading).reads for one in matters):
         raise MustWrite

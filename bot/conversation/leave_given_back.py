@@ -19,7 +19,7 @@ from bot.language.context.given_back import (
     has_come,
     only_its_reason_is_gone,
 )
-from bot.language.context.which_record import Traits
+from bot.language.context.which_record import Traits, of_more_than_a_leave
 from bot.language.intents import Asked, Choice, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking import away
 from bot.language.marking.cues import Cue
@@ -36,6 +36,8 @@ _HAS_BEEN = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY})
 
 def needed_no_more(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """None where a plain word to withdraw it goes its usual way."""
+    if of_more_than_a_leave(said):
+        return None
     plainly = _plainly(alone)
     is_no_deed = bool(plainly & _HAS_BEEN) and can_only_come(said)
     standing = _standing(message, work) if plainly <= _TAKEN_FOR or is_no_deed else []

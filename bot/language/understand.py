@@ -35,7 +35,7 @@ from bot.language.choice.still_to_do import as_one_leave, without_what_is_still_
 from bot.language.choice.taught import Taught
 from bot.language.exactly.closely import Closely
 from bot.language.exactly.own_file import MAY_WANT_ONE, own_file
-from bot.language.exactly.which_file import as_described
+from bot.language.exactly.which_file import as_described, of_its_kind
 from bot.language.intents import Choice, Intent, Reading, Settled, Understanding, Waiting
 from bot.language.marking.as_words import with_topics_as_words
 from bot.language.marking.branches import BranchNames
@@ -181,7 +181,9 @@ class Reader:
             lambda part: for_a_card(self.read(part, speaker, at)),
             self._names,
         ).read(text)
-        found = as_described(self.marked(text, speaker, at), found)
+        found = of_its_kind(
+            self.marked(text, speaker, at), as_described(self.marked(text, speaker, at), found)
+        )
         may_be = speaker.roles and found.readings[0].intent is not Intent.REFUSE_SECRET
         return as_a_sheet(self.marked(text, speaker, at), found) if may_be and not forwarded(text) else found
 

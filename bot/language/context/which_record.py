@@ -97,6 +97,10 @@ _WORDLESS = phrase(
     f"[那这]一?[条个次笔张天]|登记|记录|[写说记登填报搞弄点发]错?|错|麻烦|帮我|给我|一下|同志|自己|学习?|[我请把的了吧啊哈呀就也先还是要得和跟与、：给]|{PART}"
 )
 _MARKS = phrase(f"{DAY}|{PERIOD}|{EVENT}|{NAME}|{LENGTH}")
+_NO_LEAVE = "|".join(one.value for one in Entered if one is not Entered.LEAVE)
+_A_LEAVE_AND_MORE = phrase(
+    f"(?:假[、和跟](?:{_NO_LEAVE}|{EVENT})|(?:{_NO_LEAVE}|{EVENT})[、和跟]请假)(?:都|一起)(?:{_GOES})"
+)
 _JUST_NOW = phrase("[把我]*刚[才刚]?(?:登记?|[的那这了吧])*")
 _AND = phrase(f"(?<!^)(?<![我把])[和跟、](?!{NAME})|(?<!{NAME})、")
 
@@ -110,6 +114,11 @@ def of_more_than_a_plan(words: str) -> bool:
     """撤销签到，党课预告保留 calls no meeting off."""
     others = (one for kind, one in _KINDS.items() if kind is not Entered.MEETING)
     return "撤" in words and "预告" in words and ("除了" in words or any(one.search(words) for one in others))
+
+
+def of_more_than_a_leave(said: Said) -> bool:
+    """请假、党费都撤销"""
+    return said.has(_A_LEAVE_AND_MORE)
 
 
 def pointed_at(said: Said, row: Sequence[Traits]) -> Pointed | None:

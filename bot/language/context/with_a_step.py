@@ -27,7 +27,7 @@ _ONLY_SAYS_NO = phrase(
 _ONLY_ASKS = phrase(
     "(?:我们?|支部|想|要|需要|申请|同意|提出?|有)*(?:异议|延期?(?:[到至][^，。]{2,8}|[^，。]{1,3}[天周月])?)[吧了]?"
 )
-_TURNS_AWAY = phrase(
+TURNS_AWAY = phrase(
     "(?:^|[，。； ])(?:另外|顺便|对了|还有个|再就是|不对|算了|[说看点]错|等等|慢着|哦|还是[^，。没]{0,4}吧|我再?(?:看看|想想|问问)|我还[有剩]"
     "|待验收|批准|不?同意.{2,4}假|剩下|别的[都也]|另一|再[记加]|[0-9]{1,3}(?:通过|退回|也)|[^，。]{1,8}那[条个项]"
     f"|其[他余](?:的|[两三几][条个项]|问题)?[都也]?(?:通过|没问题|同意|可以|销|退|不|延|还|[改弄]|已)|第?[0-9{CHINESE}]{{1,3}}党?支部|先别)"
@@ -37,7 +37,7 @@ _ANOTHER = phrase(f"(?<![0-9月{CHINESE}到至])({_N})号{NO_PLACE}(?![前之那
 _GRUMBLES = phrase(
     "(?:咋|怎么|为啥|凭啥|凭什么).{0,5}(?:退|打回)|(?:啥|什么)意思|.{0,4}不好意思.{0,2}|.{0,4}(?:谢谢|辛苦).{0,3}"
 )
-_FOR_A_COLLEAGUE = phrase(
+FOR_A_COLLEAGUE = phrase(
     "[你再请]?(?:告诉|通知|[让叫]|[跟和].{2,3}[说讲]一?[声下]|批准|同意|不同意|申请延期)"
 )
 _WHAT_LACKS = phrase("(?!.*(?:[也那]|通过|退回|问题|的[不没]))[^，]*[没未缺][^，]+")
@@ -78,7 +78,7 @@ class WithAStep:
 
     @property
     def turns_to_a_colleague(self) -> bool:
-        return any(map(_FOR_A_COLLEAGUE.match, self.others))
+        return any(map(FOR_A_COLLEAGUE.match, self.others))
 
     @property
     def asks(self) -> bool:
@@ -140,7 +140,7 @@ def _step_first(words: str) -> str:
 def at_its_head(words: str) -> WithAStep | None:
     """None unless the message begins with a number, and turns to nothing else."""
     found = _AT_ITS_HEAD.fullmatch(_step_first(words)) if len(words) <= LONGEST else None
-    if found is None or _TURNS_AWAY.search(f"{found['first']}{found['rest']}"):
+    if found is None or TURNS_AWAY.search(f"{found['first']}{found['rest']}"):
         return None
     others = tuple(_CLAUSE.findall(found["rest"].lstrip("： ")))
     return WithAStep(

@@ -1,7 +1,7 @@
 """导出我的学习记录; 把我这一年的记录弄个表: everybody may have his own record as a file, and that is no branch's minutes."""
 
 from bot.language.intents import WRITES, Intent, Understanding
-from bot.language.marking.marks import BRANCH, NAME
+from bot.language.marking.marks import BRANCH, EVENT, NAME, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
@@ -14,6 +14,7 @@ _HIS_RECORD = phrase(
 _AS_A_FILE = phrase(
     "(?<![不别])(?<!不[用要])(?:导(?:出|一?[下份]|给)|打印|打出来|下载|[弄做出整列发]成?[一个张份]+(?:表|文件|电子版|(?i:excel)))"
 )
+_OF_A_COLLEAGUE = phrase(f"(?<!给){NAME}(?:同志)?(?:{PERIOD})?的(?:个人|学习|{EVENT}|[出考]勤|请假)记录")
 _WHO_MAY = phrase("谁|别人|领导|他们")
 
 
@@ -21,6 +22,13 @@ def own_file(said: Said, read: Understanding) -> Understanding | None:
     """None where anybody else is named, or something is to be done besides."""
     intents = {one.intent for one in read.readings}
     is_more = Intent.REFUSE_SECRET in intents or (read.asked is None and not WRITES.isdisjoint(intents))
+    if (
+        intents == {Intent.EXPORT}
+        and (his := _OF_A_COLLEAGUE.search(said.text))
+        and (who := said.part(his[0]).known())
+    ):
+        name = who[0].name if who[0] != said.speaker else None
+        return Understanding((reading(Intent.QUERY_OWN, what=OWN_FILE, colleague=name, year=said.year()),))
     of_others = said.first(NAME) or said.first(BRANCH) or _WHO_MAY.search(said.words)
     if is_more or of_others or len(intents) > 1:
         return None

@@ -1,7 +1,9 @@
 """各支部该开的会开没开，一个支部一行，发文件: the file that is described, of which branch and time [decision 110]."""
 
 import re
+from dataclasses import replace
 
+from bot.domain.activity import Event
 from bot.language.choice.labels import named
 from bot.language.exactly.not_kept import may_be_of_nothing_kept, of_nothing_kept
 from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Choice, Intent, Reading, Sure, Understanding
@@ -39,6 +41,7 @@ _IS_REPORTED = phrase(
 _THIS_ONE = phrase("^(?:那?你?把)?这[个些](?![支月季])")
 _ANY_FILE = Understanding((Reading(Intent.EXPORT),))
 _OF_ONE_DAY = frozenset({"sign_in", "minutes"})
+_OF_A_KIND = phrase(f"{EVENT}的?(?:签到|(?:会议)?记录)")
 _OF_A_YEAR = frozenset({"application", "duty_report", "ballot", "terms", "cadres", "roster", "room"})
 _WHEN_IT_IS_NEEDED = phrase(f"{DAY}(?:{PART})?(?:[前就]|我|检查组)*(?:要|用|交|给|来|汇报)(?!开|{EVENT})")
 _NOT_THAT = phrase(
@@ -63,6 +66,17 @@ def as_described(said: Said, usual: Understanding) -> Understanding:
     elif not _stands_out(list(weights.values())):
         return _offered(said, [key for key, one in weights.items() if one > FAINTLY], usual)
     return Understanding((wanted(said, best, read if best == titled else None),))
+
+
+def of_its_kind(said: Said, read: Understanding) -> Understanding:
+    """今年党课的签到表 has no sheet of another meeting. 学习 alone may be said of any."""
+    kinds = {one.event for one in said.values(EVENT)}
+    if len(kinds) != 1 or None in kinds or len(read.readings) != 1 or not said.has(_OF_A_KIND):
+        return read
+    (one,), is_a_study = read.readings, Event.FRIDAY_STUDY in kinds
+    if one.slots.get("document") not in _OF_ONE_DAY or (is_a_study and one.slots["document"] == "minutes"):
+        return read
+    return replace(read, readings=(Reading(one.intent, {**one.slots, "event": said.event_code()}),))
 
 
 def _stands_out(weights: list[float]) -> bool:

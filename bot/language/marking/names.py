@@ -75,7 +75,7 @@ def _stands_out(text: str, at: int, name: str) -> bool:
     return is_no_word and _AT_THE_HEAD.search(text, 0, at) is not None
 
 
-_AT_THE_HEAD = phrase("(?:^|[，。； ：]|书记|委员|[给和跟告]|[查看]一?下)$")
+_AT_THE_HEAD = phrase("(?:^|[，。； ：]|书记|委员|[给和跟告]|督促|[查看]一?下)$")
 _IS_A_NAME_HERE = phrase(
     "(?<=[查看问催醒记知]一下)|(?<=[查看问催]下)(?!.[一二三四五六日天末])|(?<=由)..(?:主[讲持]|负责|记录|领学)"
 )

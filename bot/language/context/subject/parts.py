@@ -21,7 +21,8 @@ _OURS = "(?:整个|全|本)?(?<![哪几]个)(?<![些的星该])支部里?|我们
 _HE = "(?<![跟和找给待等要])我(?![们组]|负责)(?:自己|自个儿?|本人)?|自己"
 _THE_LAST = f"[上下]{NUMBER}?[次回]|最近{NUMBER}[次回]"
 WHOSE = phrase(f"全院|(?:哪[些个]|哪?几个)?{BRANCH}|{_GROUP}|{_OURS}|{NAME}(?:同志)?|{_HE}")
-WHEN = phrase(f"(?:{DAY}|{PERIOD})+{PART}?|{_THE_LAST}")
+_A_STRETCH = f"(?:{NUMBER}|{PERIOD})[-到至]{PERIOD}|{PERIOD}(?:以来|至今)"
+WHEN = phrase(f"{_A_STRETCH}|(?:{DAY}|{PERIOD})+{PART}?|{_THE_LAST}")
 MEETING = phrase(f"{EVENT}|{NUMBER}会一课")
 _BY_ITS_STEP = phrase("[0-9]+(?=号[^假会]*(?:退回|合格|验收|销号|签收|责任人|措施|谁同意))")
 _WHO_CAME = phrase(
