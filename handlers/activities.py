@@ -89,7 +89,7 @@ def _participants(message: Message, on: date) -> Sequence[Person]:
     if told.everybody or EVERYBODY in message.slots:
         due = message.roster.due(message.sender.branch, on)
         due = [one for one in due if one.on_committee(on) or not told.the_committee]
-        return [one for one in due if one.name not in told.left_out and told.group in (None, one.group)]
+        return [one for one in due if told.holds(one)]
     took_part = [name for name in told.named if name != speaker and message.particulars.took_part(name)]
     named = [name for name in message.slots.get("names", took_part) if name not in told.left_out]
     alone = not named and "count" not in message.slots
@@ -190,7 +190,7 @@ def _pledging(message: Message, work: Work, on: date, step: PledgeStep) -> Seque
         return []  # 张明还没评诺 says nothing of the others
     if told.everybody or (not named and (message.says(Cue.WHOLE_BRANCH) or all_but)):
         members = (one for one in message.roster.members(by.branch, on) if not one.is_exempt(on))
-        return [one for one in members if one.name not in told.left_out and told.group in (None, one.group)]
+        return [one for one in members if told.holds(one)]
     himself = not named or (by.name in told.named and message.says(Cue.HIMSELF_TOO))  # not 我收了张明的承诺书
     return _members(message, [*[by.name] * himself, *named], message.today)
 

@@ -9,6 +9,7 @@ from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of
 from bot.language.intents import SHOWN_FIRST, Choice, Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.store.work import Work
 
 routes = Router()
@@ -16,6 +17,8 @@ routes = Router()
 
 @routes.on(Intent.MUTE, title="暂停提醒", examples=("今天别再提醒我了",))
 def mute(message: Message, work: Work) -> Reply | Proposal | Question:
+    if not message.confirmed and message.alone and _is_for_others(message):
+        return Reply("没有暂停：提醒只能由本人来停。要停您自己的，请说“今天别再提醒我了”。")
     until = day_of(message, "until")
     if until is None:
         return Question(_how_long(), _CHOICES)
@@ -39,6 +42,15 @@ _CHOICES = (
     Choice("这周", sentence="这周不要给我推送了"),
     Choice("这个月", sentence="这个月不要给我推送了"),
 )
+
+
+def _is_for_others(message: Message) -> bool:
+    others = (
+        f"提醒{one.name}了"
+        for one in message.roster.members(message.sender.branch, message.today)
+        if one != message.sender
+    )
+    return message.says(DeedCue.SPARES_EVERYBODY) or message.particulars.names(*others)
 
 
 def _shown(message: Message, until: date) -> Proposal:

@@ -278,3 +278,13 @@ def sent_back(message: Message, alone: Understanding, said: Said, work: Work) ->
     if case is None or case.stage is not Stage.SUBMITTED or case.request is not None:
         return None
     return Understanding((shown_first(reading(Intent.RETURN_ITEM, **{"note": reason(said), **slots})),))
+
+
+def only_named(_message: Message, alone: Understanding, said: Said, _work: Work) -> Understanding | None:
+    """问题2, and no more: how it stands, and no choice of steps in which a next 问题3 would be a reason."""
+    item = (
+        alone.readings[0].slots.get("item")
+        if alone.readings and said.says(ProblemCue.ONLY_ITS_NUMBER)
+        else None
+    )
+    return Understanding((Reading(Intent.QUERY_ITEMS, {"item": item}),)) if item else None

@@ -97,6 +97,8 @@ def corrected(
     is_of_it = said.event() is None and (said.first(NAME) is None or may_name_people)
     if own is not None and own.kind != "activity" and is_of_it:
         return None  # it is of what he has just written
+    if said.says(DeedCue.HOURS_STILL_OWED):
+        return None
     of_it = with_its_topic_as_words(said)
     record = on_record.meant(of_it, _recent(message, of_it, work))
     slots = on_record.changes(said, record) if record is not None else {}

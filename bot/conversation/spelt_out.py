@@ -10,6 +10,7 @@ from bot.conversation.last_exchange import FRESH
 from bot.domain import permissions
 from bot.domain.activity import Event, State
 from bot.language.context import by_the_card, near_it
+from bot.language.context.his_pause import MAY_BE_OF_A_PAUSE, of_his_pause
 from bot.language.context.last_but_one import MAY_COUNT_BACK, counted_back
 from bot.language.context.subject import catchwords
 from bot.language.intents import Intent
@@ -19,9 +20,19 @@ A_YEAR = 360
 
 
 def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
-    for way in (_with_its_month, _with_its_labels, _with_its_branch, _with_its_day):
+    for way in (_of_his_pause, _with_its_month, _with_its_labels, _with_its_branch, _with_its_day):
         heard = way(heard, listener, work)
     return heard
+
+
+def _of_his_pause(heard: Heard, listener: Listener, work: Work) -> Heard:
+    incoming = heard.incoming
+    if heard.speaker is None or incoming.tap or incoming.quoted or not MAY_BE_OF_A_PAUSE.match(heard.text):
+        return heard
+    last = work.inbox.last_answer(str(incoming.address), incoming.at - FRESH)
+    said = listener.reader(heard.roster).marked(heard.text, heard.speaker, incoming.at)
+    words = of_his_pause(said, last[0].text if last else "")
+    return listener.hear(replace(incoming, text=words), heard.roster) if words else heard
 
 
 def _with_its_labels(heard: Heard, listener: Listener, work: Work) -> Heard:

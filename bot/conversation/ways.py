@@ -236,5 +236,6 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     lambda message, _alone, _said, work: of_the_last_answer(message, work),
     not_of_one_branch,
     as_an_intention,
+    problem_named.only_named,
 )
 """The first that has something to say settles what is meant."""

@@ -8,7 +8,8 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART
+from bot.domain.people import Person
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.only_named import only_who_took_part
@@ -32,11 +33,11 @@ class Denial:
     behind: re.Pattern[str]
 
 
-def _denial(deeds: str, also: str = "") -> Denial:
+def _denial(deeds: str, also: str = "", before: str = "") -> Denial:
     no = f"(?:{_NO})(?:给[他她])?(?:算|记|登|写|{deeds})"
     return Denial(
         phrase(
-            f"(?:除[了去开掉]?|{_STRUCK}|不是|不含|不包括|没[有得]?|(?:{_NO})[跟和找给把带]上?|{no}给?)个?$"
+            f"(?:除[了去开掉]?|{_STRUCK}|不是|不含|不包括|没[有得]?|(?:{_NO})[跟和找给把带]上?|{no}给?{before})个?$"
         ),
         phrase(
             f"{_NO_NAME}{{0,7}}?(?:{no}|{_STRUCK}|除外|[以之]外|算了|免了{also})|[就先]?(?:不[用要必是]|没有)了?$"
@@ -44,7 +45,9 @@ def _denial(deeds: str, also: str = "") -> Denial:
     )
 
 
-TOOK_PART = _denial("去|来|到|在|有|参加|谈|聊|评|交|做|完成|践诺|承诺", "|还没|[请病事休]了?假|缺席")
+TOOK_PART = _denial(
+    "去|来|到|在|有|参加|谈|聊|评|交|做|完成|践诺|承诺", "|还没|[请病事休]了?假|缺席", "|[就只][差剩]下?"
+)
 REMINDED = _denial("催|发|提醒|通知|管", "|[交补签来到][好完过上]?了(?![没吗])")
 OWING = _denial("欠")
 """Who 没交 is off the first list, and on the two others."""
@@ -80,6 +83,13 @@ class Company:
     the_rest: bool
     group: int | None = None
     the_committee: bool = False
+    with_others: bool = False
+
+    def holds(self, person: Person) -> bool:
+        """Where it is of `everybody`: those of its group, and who is named beside it."""
+        return person.name not in self.left_out and (
+            self.group in (None, person.group) or (self.with_others and person.name in self.named)
+        )
 
     def laid_over(self, known: Sequence[str]) -> list[str]:
         """Those on a card, after this was said to it."""
@@ -103,14 +113,27 @@ def company_of_a_deed(said: Said) -> Company:
     sentences = re.split("[。；\n]", _NOT_OF_THEM.sub("", only_who_took_part(_without_a_talk(said)).text))
     own = [one for one in sentences if not re.search(EVENT, one) or _A_DEED.search(one)]
     found = company(said.part("。".join(own)))
-    is_a_group = not found.named and _A_WHOLE_GROUP.match(said.words) and said.group() is not None
+    whole = _A_WHOLE_GROUP.match(said.marks.plain(_WHEN.sub("", said.text)))
+    is_a_group = whole and (not found.named or said.has(_AND_OTHERS)) and said.group() is not None
+    is_a_group = is_a_group and not said.has(_SO_MANY_OF_THEM)
     if not found.everybody and not is_a_group:
         return found
-    return replace(found, everybody=True, group=said.group(), the_committee=said.has(_THE_COMMITTEE))
+    return replace(
+        found,
+        everybody=True,
+        group=said.group(),
+        the_committee=said.has(_THE_COMMITTEE),
+        with_others=said.has(_AND_OTHERS),
+    )
 
 
-_A_WHOLE_GROUP = phrase("第?[一二三四五1-5]党?小?组(?![长员])(?![^，。]*(?:[几个位名]人|部分|同志|我))")
-_THE_COMMITTEE = phrase("(?<![和跟、])支委们?(?:成员)?[都全]")
+_WHEN = phrase(f"^(?:{DAY}|{PART}|{PERIOD}|{NUMBER}(?=[-到至])|[-到至，])*")
+_A_WHOLE_GROUP = phrase(
+    "(?:第?[一二三四五1-5]|[我咱]们)党?小?组(?![长员织])(?![^，。]*(?:[几个位名]人|部分|同志|我|有人|派|代表))"
+)
+_AND_OTHERS = phrase(f"组[和跟、]{NAME}")
+_SO_MANY_OF_THEM = phrase(f"{NUMBER}[个名位]?(?:人|党员|同志)|去了{NUMBER}")
+_THE_COMMITTEE = phrase("(?<![和跟、])支委们?(?:成员)?[都全]|(?<![和跟、])(?:全体|所有)支委(?![和跟、])")
 
 
 _NOT_OF_THEM = phrase(

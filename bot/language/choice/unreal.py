@@ -45,6 +45,10 @@ _ITS_VERB = phrase("自学|谈[心话]|[收交]齐|完成|到位|承诺(?=[力�
 """What stands behind it does not govern it: 自学三个务必."""
 _IS_PAST = phrase("^(?!.*(?:原计划|本来))[^的]*(?:昨|前天|上个?(?:周|星期|礼拜))[^的]*$")
 _IS_OWED = phrase(f"[还就尚][差欠缺]|不[足够]{LENGTH}")
+_HAVE_NO_DAY_TO_CHECK = frozenset({Intent.LOG_DUES, Intent.LOG_ACTIVITY})
+_TO_COME = phrase(
+    "^[^诺差没]*(?:(?:明天|后天)[再能]?收|(?<!一)下个?(?:周|星期|月)[再要能]?(?:去|收|参加|组织|开展))|^培训要求"
+)
 _MAY_BE_OWED = frozenset({Intent.LOG_ACTIVITY, Intent.LOG_TALK})
 REPORTS: Mapping[Intent, re.Pattern[str]] = {
     Intent.CHECK_IN: phrase("签到|参加"),
@@ -98,7 +102,7 @@ _ORDERS = {
     Intent.OBJECT_ITEM: _behind(f"{_LEFT_OPEN}|{_NOT_WANTED}|不存在|没人", "异议|申诉|不同意见"),
     Intent.EXTEND_ITEM: _behind("本来?想|在考虑|不行再|无[需须]|暂不|放弃", "延期"),
     Intent.ACKNOWLEDGE_ITEM: _behind(f"{_LEFT_OPEN}|拒绝|[无没]法|待", "签收"),
-    Intent.MUTE: _behind("不用|不需要|无[需须]", "暂停|免打扰"),
+    Intent.MUTE: _behind("不用|不需?要|别|无[需须]", "暂停|免打扰"),
     Intent.APPLY_STAR: _behind(f"{_LEFT_OPEN}|{_NOT_WANTED}", "申报"),
     Intent.LEAVE: (
         phrase(
@@ -119,7 +123,7 @@ def is_unreal(said: Said, deed: Intent) -> bool:
     if len(said.words) > LONGEST:
         return False
     if deed in REPORTS:
-        return _has_not_been(said, deed)
+        return _has_not_been(said, deed) or (deed in _HAVE_NO_DAY_TO_CHECK and _is_still_to_come(said))
     if deed is Intent.ADD_FINDING:
         return _finds_no_fault(said)
     if deed not in _ORDERS or said.puts_a_question:
@@ -145,6 +149,16 @@ def _has_not_been(said: Said, deed: Intent) -> bool:
         bool(its)
         and not _HAS_BEEN.search(others)
         and all(_is_not_so(one, deed, is_past=is_past) for one in its)
+    )
+
+
+def _is_still_to_come(said: Said) -> bool:
+    """明天收12月党费; 下周去党校培训: one clause, and nothing in it has been."""
+    is_one = len(_CLAUSE.findall(said.text)) == 1
+    return (
+        is_one
+        and _TO_COME.search(said.words) is not None
+        and not _HAS_BEEN.search(said.words.replace("书记", ""))
     )
 
 

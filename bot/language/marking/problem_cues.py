@@ -31,6 +31,7 @@ class ProblemCue(Shade):
     ONLY_THE_OVERDUE = "[只就光][^，。]{0,4}[逾超过]了?期"
     WHICH_ASK_FOR_TIME = "延期的(?:问题|有|是|都)*(?:哪|几|谁)|(?:哪[些几]|谁)[^，。]{0,5}(?:申请|要)延期"
     THOSE_NOT_HANDED_IN = "(?:没有?|未)(?:提交|交上来)(?:整改)?的"
+    ONLY_ITS_NUMBER = "^(?:问题[0-9]{1,3}|[0-9]{1,3}号问题)。?$"
     EXTENSION = "延"
     A_LATER_DAY = "宽限|(?:延期?|缓)到"
     AT_ONCE = "立行立改|(?:立即|马上|当场)整改"

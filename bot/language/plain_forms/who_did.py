@@ -150,6 +150,7 @@ def _of_dues(said: Said) -> str:
 _WAYS: tuple[tuple[str, Callable[[Said], str]], ...] = (
     ("谈", _of_talks),
     ("志愿", _of_a_service),
+    ("培训", _of_a_service),
     ("签", _of_a_check_in),
     ("党费", _of_dues),
 )

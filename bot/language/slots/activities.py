@@ -10,7 +10,7 @@ from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, PERIOD, 
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
-from bot.language.slots.lengths import part_by_part
+from bot.language.slots.lengths import of_each_of_them, on_all_its_days, part_by_part
 from bot.language.slots.only_named import only_who_took_part
 from bot.language.slots.persons import without_their_talks
 
@@ -79,7 +79,7 @@ _HELPED = phrase(
 _BEFORE_THE_KIND = phrase(r"(?P<t>[\u4e00-\u9fff]{2,16}?)(?:的|做|搞|参加|当|开展|进行)?(?:志愿|义务)")
 _WAS_TRAINED = phrase("(?:(?:听|参加)了，?[^，。]{0,14}|[登记录报][一个次下]*)培训(?:[，。 ]|$)")
 _ORNAMENT = phrase(
-    f"(?:{DAY}|{PART}|{TIME}|{LENGTH}|(?<!老){NUMBER}(?![项路]|个规定|站式|广场|法庭|[中小]学)[个名位]?(?:老?同志|党员|人)?|[上下]了?班|带[着起上队]|带(?=[去到])|帮我?[记登]一?[个下]?|了|我们?|咱们?|俺|今天|支部|{NAME}|[、跟]|和(?![平谐睦]))+"
+    f"(?:第?{NUMBER}党?小?组(?!织)|党支部的?|{DAY}|{PART}|{TIME}|{LENGTH}|(?<!老){NUMBER}(?![项路]|个规定|站式|广场|法庭|[中小]学)[个名位]?(?:老?同志|党员|人)?|[上下]了?班|带[着起上队]|带(?=[去到])|帮我?[记登]一?[个下]?|了|我们?|咱们?|俺|今天|支部|{NAME}|[、跟]|和(?![平谐睦]))+"
 )
 _SAYS_NOTHING = phrase(
     "(?:登|记|上|一下|报|帮忙?|麻烦|谢谢|请|给|完成|结束|了|啦|已经?|都|一共|共|总共|参加|参与|搞|做|开展|进行|活动"
@@ -113,30 +113,6 @@ def _each_kind(said: Said) -> list[Said]:
     return [said.part(piece if re.search(DAY, piece) else f"{day}{piece}") for piece in pieces]
 
 
-_EACH_DAY = phrase(f"每天({LENGTH})")
-
-
-def _on_all_its_days(said: Said) -> int | None:
-    """培训3天，每天8学时"""
-    each = _EACH_DAY.search(said.text)
-    minutes = said.marks.value(each[1]).minutes if each else None
-    days = next((one.days for one in said.values(LENGTH) if one.days and one.days > 1), None)
-    return (
-        minutes * days
-        if minutes and days and not re.search("[一总]?共|合计|[算按记][0-9]", said.words)
-        else None
-    )
-
-
-_EACH_OF_THEM = phrase(f"(?:[一总]?共|合计){LENGTH}，?每人({LENGTH})。?$")
-
-
-def _of_each_of_them(said: Said) -> int | None:
-    """一共4小时，每人2小时"""
-    each = _EACH_OF_THEM.search(said.text)
-    return said.marks.value(each[1]).minutes if each else None
-
-
 def _activity(said: Said) -> list[Reading]:
     kind, words = _kind(said)
     return [
@@ -144,7 +120,7 @@ def _activity(said: Said) -> list[Reading]:
             Intent.LOG_ACTIVITY,
             activity=kind or ("training" if _WAS_TRAINED.search(said.words) else "volunteering"),
             date=_done_on(said.part(_PROMISED_BY.sub("", said.text)) if kind == "pioneer_pledge" else said),
-            minutes=_on_all_its_days(said) or _of_each_of_them(said) or part_by_part(said) or said.minutes(),
+            minutes=on_all_its_days(said) or of_each_of_them(said) or part_by_part(said) or said.minutes(),
             count=_count(said),
             names=_names(said),
             topic=_aim(said, kind, words),

@@ -43,7 +43,7 @@ def silence(said: Said) -> list[Reading]:
     return [reading(Intent.MUTE, until=_until(_where_it_is_asked(said)))]
 
 
-_BEFORE_THE_LAST = phrase(f"{DAY}[和跟、]?(?={DAY})")
+_BEFORE_THE_LAST = phrase(f"{DAY}[和跟、]?(?={DAY})|{PERIOD}[和跟、到]?(?={PERIOD})")
 _HOW_OFTEN = phrase(f"{LENGTH}(?=[能就要]?(?:[响催发弹]|{NUMBER}|好?几))")
 """一天五六条"""
 _OF_REMINDERS = phrase("提醒|打扰|静音|消息|通知|[催吵烦发弹推关停]|[恢复开]吧|清[静净]")
@@ -66,7 +66,7 @@ def _until(said: Said) -> object:
     if day is not None:
         so_long = said.length() if re.search(f"{DAY}(?:起|开始)的?{LENGTH}", said.text) else None
         return day + timedelta(days=so_long.days - 1) if so_long and so_long.days else day
-    period: DaySpan | None = said.first(PERIOD)
+    period: DaySpan | None = said.part(_BEFORE_THE_LAST.sub("", said.text)).first(PERIOD)
     if period is not None and not _FOREVER.search(said.words):
         return period.span(said.today, Tense.FUTURE)[1]
     length = said.part(_HOW_OFTEN.sub("", said.text)).length()

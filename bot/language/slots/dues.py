@@ -6,6 +6,7 @@ from datetime import timedelta
 from bot.language.intents import Intent, Reading, Values
 from bot.language.marking.days import DaySpan, Tense
 from bot.language.marking.marks import DAY, NAME, NUMBER, PERIOD
+from bot.language.marking.numbers import small
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
@@ -42,7 +43,7 @@ def have_paid(said: Said) -> set[str]:
 
 def dues(said: Said) -> list[Reading]:
     """Which month, and who has not paid."""
-    slots: Values = {"period": _paid_ahead(said) or said.span(Tense.PAST) or _this_month(said)}
+    slots: Values = {"period": _paid_ahead(said) or months_paid_for(said) or _this_month(said)}
     excepted = _UNPAID.search(said.text) or _NAMED_WITHOUT.search(said.text)
     asked = len(said.questions)
     names = (
@@ -63,6 +64,19 @@ def dues(said: Said) -> list[Reading]:
     else:
         slots["present"] = "all"
     return [reading(Intent.LOG_DUES, **slots)]
+
+
+_THESE_MONTHS = phrase("这([两三])个月")
+
+
+def months_paid_for(said: Said) -> dict[str, str] | None:
+    """Whatever day they were collected on. 这两个月 are this one and the last."""
+    if said.first(PERIOD) is not None:
+        return said.part(re.sub(DAY, "，", said.text)).span(Tense.PAST)
+    if these := _THESE_MONTHS.search(said.words):
+        first, _ = DaySpan("month", shift=1 - small(these[1])).span(said.today, Tense.PAST)
+        return {**_this_month(said), "from": first.isoformat()}
+    return said.span(Tense.PAST)
 
 
 def _paid_ahead(said: Said) -> dict[str, str] | None:

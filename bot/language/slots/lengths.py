@@ -1,8 +1,10 @@
 """党章和准则各一小时; 7点到9点，中间休息了半小时: a length that has to be worked out, or is not the matter's [decision 130]."""
 
 import re
+from datetime import date
 
 from bot.language.marking import away
+from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.marking.turns import CLAUSE, TURNS
@@ -90,3 +92,33 @@ def _added_up(said: Said) -> int | None:
 def _minutes(said: Said, mark: str) -> int:
     length = said.marks.value(mark)
     return 0 if length.days else length.minutes or 0
+
+
+A_WORKING_WEEK = 5
+"""Of a longer stretch it is not known which days were free."""
+_DAY_TO_DAY = phrase(f"{DAY}[-到至]{DAY}")
+_EACH_DAY = phrase(f"每天({LENGTH})")
+
+
+def on_all_its_days(said: Said) -> int | None:
+    """培训3天，每天8学时"""
+    each = _EACH_DAY.search(said.text)
+    minutes = said.marks.value(each[1]).minutes if each else None
+    days = next((one.days for one in said.values(LENGTH) if one.days and one.days > 1), None)
+    if minutes and not days and said.has(_DAY_TO_DAY) and (span := said.aside().span(Tense.PAST)):
+        days = (date.fromisoformat(span["to"]) - date.fromisoformat(span["from"])).days + 1
+        days = days if days <= A_WORKING_WEEK else None
+    return (
+        minutes * days
+        if minutes and days and not re.search("[一总]?共|合计|[算按记][0-9]", said.words)
+        else None
+    )
+
+
+_EACH_OF_THEM = phrase(f"(?:[一总]?共|合计){LENGTH}，?每人({LENGTH})。?$")
+
+
+def of_each_of_them(said: Said) -> int | None:
+    """一共4小时，每人2小时"""
+    each = _EACH_OF_THEM.search(said.text)
+    return said.marks.value(each[1]).minutes if each else None
