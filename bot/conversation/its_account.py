@@ -13,7 +13,7 @@ from bot.conversation.router import Message
 from bot.domain.case import Case
 from bot.language.context.its_account import MAY_HAVE_ONE, StepAndAccount, StepTold, step_and_account
 from bot.language.context.problem_turns import ListedProblem
-from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
+from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.language.marking.said import reading
 from bot.language.text.normalise import clean
 from bot.store.work import Work
@@ -26,6 +26,14 @@ _DEEDS = {
 }
 _MAY_BE_LOGGED_TOO = frozenset({Intent.LOG_MEETING, Intent.LOG_DUES, Intent.LOG_TALK, Intent.LOG_ACTIVITY})
 """What was done to put a problem right may count for its own sake."""
+_MAY_BE_AN_ACCOUNT = _MAY_BE_LOGGED_TOO | {
+    *_DEEDS.values(),
+    Intent.LEAVE,
+    Intent.NOTIFY,
+    Intent.LOG_STUDY,
+    Intent.MAKE_UP,
+    Intent.OTHER,
+}
 _ITS_VALUES = ("until", "days", "due_on", "name")
 A_WORD = 2
 
@@ -46,7 +54,9 @@ def with_its_account(message: Message, as_usual: AsUsual, work: Work) -> tuple[P
         return (PartSaid(message.text, noted(_not_handed_in(message, meant))),) if is_misread else ()
     steps, usual = (_steps(message, told), plainly_read(as_usual)) if told.account else ([], [])
     beside = [one for one in usual if one.intent in _MAY_BE_LOGGED_TOO and told.kind is StepTold.DONE]
-    wants_more = any(one.intent not in WRITES and one.intent is not Intent.OTHER for one in usual[1:])
+    wants_more = bool(usual[1:]) and any(one.intent not in _MAY_BE_AN_ACCOUNT for one in usual)
+    if beside and beside != usual and "，" not in told.account:
+        return ()  # 1号改好了，12月党费收齐了 are two matters
     if not steps or wants_more or _is_as_read(steps, [one for one in usual if one not in beside]):
         return ()
     each = [

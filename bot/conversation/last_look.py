@@ -70,7 +70,10 @@ def doubt(message: Message) -> Wavers | None:
     if not message.answers and is_not_to_be_done(clean(message.text), message.intent):
         return Wavers.NOT_WANTED
     may_be_unreal = (
-        message.alone and not message.answers and len(message.text) > BARE and message.intent in WRITES
+        (message.alone or (message.intent is Intent.LOG_DUES and "，" not in message.text))
+        and not message.answers
+        and len(message.text) > BARE
+        and message.intent in WRITES
     )
     if may_be_unreal and unreal.is_unreal(
         message.reader.marked(message.text, message.sender, message.at), message.intent

@@ -33,7 +33,7 @@ _OUR_MATTERS = phrase(
 _OWED_BY_NAME = {"talk": phrase("谈"), "volunteering": phrase("志愿"), "dues": phrase("党费")}
 _SIGNS_IN = phrase("签个?到(?![表簿册])|打卡|签一?下")
 _HOLDS_IT = phrase("[开上搞办]了|召开|补|登|[开上]完|组织(?!生活)|安排|抓紧|尽快|赶紧|[没未]")
-_OF_A_MEETING = phrase(f"{EVENT}(?!表|的?(?:会议|发言)?(?:记录|材料|心得|笔记|照片))")
+_OF_A_MEETING = phrase(f"{EVENT}(?!表|的?(?:会议|发言)?(?:记录|材料|心得|笔记|照片))|(?<={TIME})开会")
 _NO_MEETING = phrase("学习强国|自学")
 _TO_SOMEBODY = phrase(f"[交转发报][给到]{NAME}")
 _MISTAKEN_FOR = frozenset({Intent.NOTIFY, Intent.CHECK_IN, Intent.PLAN_ITEM, Intent.LOG_DUES})
@@ -64,6 +64,7 @@ def as_ordered(said: Said, usual: Understanding, marked: Callable[[str], Said]) 
 
 def _in_his_words(order: OrderToTell) -> Understanding:
     words = to_him(order.words) if _is_to_people(order) else without_numbers(order.words)
+    words = "请" * (order.verb == "has" and not words.startswith("请")) + words
     return Understanding((Reading(Intent.NOTIFY, to_these({WORDS: words}, order.circles, order.spared)),))
 
 
@@ -95,6 +96,8 @@ def _is_as_read(order: OrderToTell, usual: Understanding) -> bool:
     slots = usual.readings[0].slots
     if circles_of(slots) != order.circles or list(slots.get(BUT, ())) != order.spared:
         return False
+    if order.verb == "has" and slots[WORDS].startswith("请"):
+        return True
     read, told = (_SPOKEN_TO.sub("", one).rstrip("。") for one in (slots[WORDS], order.words))
     keeps_the_order = read.endswith(told) and _LEFT_OF_THE_ORDER.match(read.removesuffix(told))
     is_clipped = told.endswith(read) and len(told) - len(read) > 2 and not order.stands_last

@@ -105,7 +105,7 @@ def only_who_took_part(said: Said) -> Said:
     )
 
 
-_LED_BY = phrase(f"(?<={NAME})带队，还有(?=我|{NAME})")
+_LED_BY = phrase(f"(?<={NAME})带队，(?:还有(?=我|{NAME})|(?=(?:{NAME}[、和]?)+参加))")
 
 
 _AND_WHO_DID_NOT = phrase(
