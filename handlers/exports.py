@@ -13,7 +13,7 @@ from bot.documents.checkin_code import as_picture
 from bot.documents.exports import WHOLE, as_one, export
 from bot.documents.forms import FORMS
 from bot.domain.people import Role
-from bot.domain.refusal import NotAllowed
+from bot.domain.refusal import NoSession, NotAllowed, NothingHeld
 from bot.language.exactly.own_file import OWN_FILE
 from bot.language.intents import Intent
 from bot.store.work import Work
@@ -41,9 +41,15 @@ def send_document(message: Message, work: Work) -> Reply:
         return _code(message, work)
     if name not in FORMS:
         return Reply(_these())
+    wanted = _wanted(message, work, name)
     try:
-        wanted = _wanted(message, work, name)
         documents = export(work, message.house, name, wanted)
+    except (NothingHeld, NoSession):
+        if wanted.event is None:
+            raise
+        return Reply(
+            f"{wanted.branch}{wanted.time}没有{wording.event_name(wanted.event)}的登记，没有{FORMS[name].title}可以导出。"
+        )
     except NotAllowed as refused:
         of_other_branches = name in OF_PROBLEMS and Role.INSPECTOR in message.sender.roles
         raise (NotAllowed("机关党委办公室") if of_other_branches else refused) from None

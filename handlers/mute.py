@@ -50,7 +50,8 @@ def _is_for_others(message: Message) -> bool:
         for one in message.roster.members(message.sender.branch, message.today)
         if one != message.sender
     )
-    return message.says(DeedCue.SPARES_EVERYBODY) or message.particulars.names(*others)
+    of_others = message.says(DeedCue.SPARES_EVERYBODY) or message.particulars.names(*others)
+    return of_others and not message.says(Cue.SPEAKER)
 
 
 def _shown(message: Message, until: date) -> Proposal:

@@ -53,10 +53,11 @@ def with_its_account(message: Message, as_usual: AsUsual, work: Work) -> tuple[P
         is_misread = taken_for & {Intent.SUBMIT_ITEM, Intent.NOTIFY}
         return (PartSaid(message.text, noted(_not_handed_in(message, meant))),) if is_misread else ()
     steps, usual = (_steps(message, told), plainly_read(as_usual)) if told.account else ([], [])
-    beside = [one for one in usual if one.intent in _MAY_BE_LOGGED_TOO and told.kind is StepTold.DONE]
     wants_more = bool(usual[1:]) and any(one.intent not in _MAY_BE_AN_ACCOUNT for one in usual)
-    if beside and beside != usual and "，" not in told.account:
+    logged = [one for one in usual if one.intent in _MAY_BE_LOGGED_TOO]
+    if logged and logged != usual and "，" not in told.account:
         return ()  # 1号改好了，12月党费收齐了 are two matters
+    beside = logged if told.kind is StepTold.DONE else []
     if not steps or wants_more or _is_as_read(steps, [one for one in usual if one not in beside]):
         return ()
     each = [

@@ -15,6 +15,7 @@ from bot.domain.activity import EVENT_NAMES, Activity, Event, State
 from bot.language.cards.card_matters import gives_topic, moves, who_is_to_lecture
 from bot.language.cards.new_values import new_time
 from bot.language.context.which_plan import is_of_one_held
+from bot.language.exactly.addressing import ALL, TO
 from bot.language.intents import Asked, Intent, Reading, Slots, Sure, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -225,3 +226,14 @@ def last_plan(message: Message, work: Work) -> Activity | None:
     meeting = max(without_an_hour)[2] if without_an_hour else meeting
     coming = meeting is not None and meeting.state is State.PLANNED and meeting.held_on >= message.today
     return meeting if coming else None
+
+
+def with_its_invitation(
+    message: Message, alone: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """让大家带笔记本, just after a plan: by themselves the words would not tell for what."""
+    is_to_all = [one.slots.get(TO) for one in alone.readings] == [ALL]
+    read = message.reader.read(message.text, message.sender, message.at) if is_to_all else alone
+    is_a_note = [(one.intent, set(one.slots)) for one in read.readings] == [(Intent.NOTIFY, {"what", "note"})]
+    plan = last_plan(message, work) if is_to_all and is_a_note and "：" not in said.words else None
+    return read if plan is not None and wording.day(plan.held_on) in shown_last(message, work) else None

@@ -1,12 +1,14 @@
 """公务的批，家事的不批; 前两个同意: the requests that are so described, all on one card [decision 170]."""
 
 from collections.abc import Sequence
+from itertools import dropwhile
 
 from bot import wording
 from bot.affairs import decisions, leave_requests
 from bot.affairs.decisions import Matter
 from bot.conversation.by_themselves import noted
 from bot.conversation.for_others import shown_first
+from bot.conversation.last_exchange import FRESH
 from bot.conversation.read_anew import AsUsual, is_his_own, plainly_read
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice
@@ -19,6 +21,8 @@ from bot.language.marking.cues import Cue
 from bot.language.marking.said import reading
 from bot.store.work import Work
 
+OF_ONE_LIST = 8
+"""So many answers are looked back on."""
 _DEEDS = {Verdict.YES: Intent.APPROVE, Verdict.NO: Intent.REFUSE}
 
 
@@ -37,7 +41,8 @@ def of_those_described(message: Message, as_usual: AsUsual, work: Work) -> tuple
     if verdicts is None or any(one.intent is Intent.LEAVE for one in usual):
         return ()
     meant = {one: _DEEDS[verdicts[one]] for one in waiting if verdicts.get(one) in _DEEDS}
-    if meant == _decided_by(usual, waiting):
+    is_exact = len(usual) == 1 and {"name", "date"} <= set(usual[0].slots) and len(meant) == 1
+    if is_exact or meant == _decided_by(usual, waiting):
         return ()
     if not meant:
         return () if verdicts else (PartSaid(message.text, noted(_none_is_so(waiting))),)
@@ -51,14 +56,16 @@ def _may_be_of_a_problem(message: Message, work: Work) -> bool:
     return any(one.matter is not Matter.SIGNATURE for one in others)
 
 
-def _listed(message: Message, waiting: Sequence[AskedFor], work: Work) -> list[AskedFor]:
-    """Line by line; none where one of the list has been decided since, for then its places tell nothing."""
-    lines = rulings.requests_in(shown_before_the_notice(message, work))
+def _listed(message: Message, waiting: Sequence[AskedFor], work: Work) -> list[AskedFor | None]:
+    """Line by line, of the list that he is going through: its cards and receipts do not take it out of sight."""
+    answers = work.inbox.answers(str(message.address), message.at - FRESH, OF_ONE_LIST)
+    shown = [shown_before_the_notice(message, work), *(one.text for one, _ in answers)]
+    lines = rulings.requests_in(next(dropwhile(rulings.tells_of_a_verdict, shown), ""))
     each = [
         [one for one in waiting if one.person.name in line and wording.leave(one.leave) in line]
         for line in lines
     ]
-    return [one[0] for one in each] if all(len(one) == 1 for one in each) else []
+    return [next(iter(one), None) for one in each] if all(len(one) < 2 for one in each) else []
 
 
 def _decided_by(readings: Sequence[Reading], waiting: Sequence[AskedFor]) -> dict[AskedFor, Intent]:

@@ -145,9 +145,10 @@ def but_the_spared(message: Message, meant: Sequence[Nudge]) -> list[Nudge]:
 def _addressed(circle: Message, work: Work) -> list[Person]:
     slots, today = circle.slots, circle.today
     if WHO in slots:
-        return notices_in_words.those_who(
+        those = notices_in_words.those_who(
             work, circle.house, circle.sender, slots[WHO], day_of(circle, ON) or today
         )
+        return [one for one in those if slots.get("group") in (None, one.group)]
     offices = {"committee": COMMITTEE_OFFICES, "leaders": {Office.GROUP_LEADER}}.get(slots[TO])
     return [
         one

@@ -22,7 +22,7 @@ from bot.language.context.which_plan import (
     what_he_has_not_said,
     what_is_new,
 )
-from bot.language.context.which_record import of_more_than_a_plan
+from bot.language.context.which_record import spares_a_plan
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.intents import Asked, Choice, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
@@ -128,7 +128,7 @@ def notice_taken_back(message: Message, alone: Understanding, said: Said, work: 
     takes_back = (
         [one.intent for one in alone.readings] == [Intent.REVOKE]
         and said.says(Cue.OF_A_NOTICE_GIVEN)
-        and not of_more_than_a_plan(said.words)
+        and not spares_a_plan(said.words)
     )
     coming = (
         to_come(message, work) if takes_back and message.sender.offices and said.event() is not None else []

@@ -17,8 +17,8 @@ from bot.language.context.which_record import (
     Pointed,
     Traits,
     may_point,
-    of_more_than_a_plan,
     pointed_at,
+    spares_a_plan,
 )
 from bot.language.intents import Asked, Choice, Intent, Reading, Sure, Understanding
 from bot.language.marking.marks import DAY
@@ -41,7 +41,7 @@ def of_one_of_several(message: Message, alone: Understanding, said: Said, work: 
         return None
     is_sure = alone.asked is None and alone.sure is Sure.QUITE
     intents = {one.intent for one in alone.readings}
-    intents -= {Intent.CANCEL_MEETING} if of_more_than_a_plan(said.words) else set()
+    intents -= {Intent.CANCEL_MEETING} if spares_a_plan(said.words) else set()
     if (is_sure and not intents <= _TAKEN_FOR | _IF_IT_CHANGES) or message.particulars.is_of_a_problem:
         return None
     row = records.of_his_own(work, message.sender, message.at, LATELY)

@@ -139,9 +139,9 @@ def as_one_that_has_been(message: Message, day: date) -> date:
 
 
 def months_asked(message: Message) -> list[date]:
-    """The months that were asked about and have begun, by their first days."""
+    """The months that were asked about and have begun, by their first days; twelve at most, as they go by their names."""
     since = date(message.today.year, 1, 1) if message.says(Cue.WHICH_MONTH) else message.today
     first, last = period_of(message) or (since, message.today)
     months = [date(year, month, 1) for year in range(first.year, last.year + 1) for month in range(1, 13)]
     months = months[first.month - 1 :]
-    return [month for month in months if month <= min(last, message.today)] or months[:1]
+    return [month for month in months if month <= min(last, message.today)][-12:] or months[:1]

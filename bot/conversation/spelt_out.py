@@ -14,6 +14,8 @@ from bot.language.context.his_pause import MAY_BE_OF_A_PAUSE, of_his_pause
 from bot.language.context.last_but_one import MAY_COUNT_BACK, counted_back
 from bot.language.context.subject import catchwords
 from bot.language.intents import Intent
+from bot.language.marking.branches import ALL, OWN
+from bot.language.marking.marks import BRANCH
 from bot.store.work import Work
 
 A_YEAR = 360
@@ -31,7 +33,8 @@ def _of_his_pause(heard: Heard, listener: Listener, work: Work) -> Heard:
         return heard
     last = work.inbox.last_answer(str(incoming.address), incoming.at - FRESH)
     said = listener.reader(heard.roster).marked(heard.text, heard.speaker, incoming.at)
-    words = of_his_pause(said, last[0].text if last else "")
+    is_paused = heard.speaker.account in work.reminded.muted(said.today)
+    words = of_his_pause(said, last[0].text if last else "", is_paused=is_paused)
     return listener.hear(replace(incoming, text=words), heard.roster) if words else heard
 
 
@@ -82,7 +85,13 @@ def _with_its_day(heard: Heard, listener: Listener, work: Work) -> Heard:
     wants_a_file = all(one.intent is Intent.EXPORT for one in heard.sense.understanding.readings)
     if counted is None or (counted.steps == 1 and not wants_a_file):
         return heard
-    if branch != by.branch and not permissions.may_rank(by):
+    named = set(said.values(BRANCH))
+    is_of_one = len(named) == 1 and ALL not in named if by.roles else named <= {OWN, by.branch}
+    if (
+        not is_of_one
+        or heard.roster.branch(branch) is None
+        or (branch != by.branch and not permissions.may_rank(by))
+    ):
         return heard
     on_record = work.records.find(branch, today - timedelta(days=A_YEAR), today, event=counted.event)
     group = said.group() or (by.group if branch == by.branch else None)

@@ -41,6 +41,7 @@ from bot.conversation.his_mark import objected_to
 from bot.conversation.inspection_over import to_be_ended
 from bot.conversation.intended import as_an_intention
 from bot.conversation.just_confirmed import of_what_was_confirmed
+from bot.conversation.just_planned import with_its_invitation
 from bot.conversation.leave_again import (
     as_it_has_become,
     for_another_person,
@@ -237,5 +238,6 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     not_of_one_branch,
     as_an_intention,
     problem_named.only_named,
+    with_its_invitation,
 )
 """The first that has something to say settles what is meant."""

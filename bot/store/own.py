@@ -123,10 +123,14 @@ class Own:
             for one in self._marks(account, since, MOST)
             if one.mark is not None and one.mark.presence in {*THERE, Presence.MADE_UP}
         ]
+        meetings = self._meeting(
+            account, since, MOST
+        )  # an older plan is called off, so that people hear of it
         with_a_mark = {one.study for one in marks if one.study is not None}
         talks = {(one.recorded_at, one.talk.on): one for one in told if one.talk is not None}
         found = [
-            *self._meeting(account, since, MOST),
+            *meetings[:1],
+            *(one for one in meetings[1:] if one.activity is not None and one.activity.due is not None),
             *self._signed_in(account, since),
             *marks,
             *(one for one in told if one.kind in ("study", "leave") and one.study not in with_a_mark),

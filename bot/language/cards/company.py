@@ -33,11 +33,11 @@ class Denial:
     behind: re.Pattern[str]
 
 
-def _denial(deeds: str, also: str = "", before: str = "") -> Denial:
+def _denial(deeds: str, also: str = "") -> Denial:
     no = f"(?:{_NO})(?:给[他她])?(?:算|记|登|写|{deeds})"
     return Denial(
         phrase(
-            f"(?:除[了去开掉]?|{_STRUCK}|不是|不含|不包括|没[有得]?|(?:{_NO})[跟和找给把带]上?|{no}给?{before})个?$"
+            f"(?:除[了去开掉]?|{_STRUCK}|不是|不含|不包括|没[有得]?|(?:{_NO})[跟和找给把带]上?|{no}给?)个?$"
         ),
         phrase(
             f"{_NO_NAME}{{0,7}}?(?:{no}|{_STRUCK}|除外|[以之]外|算了|免了{also})|[就先]?(?:不[用要必是]|没有)了?$"
@@ -45,9 +45,7 @@ def _denial(deeds: str, also: str = "", before: str = "") -> Denial:
     )
 
 
-TOOK_PART = _denial(
-    "去|来|到|在|有|参加|谈|聊|评|交|做|完成|践诺|承诺", "|还没|[请病事休]了?假|缺席", "|[就只][差剩]下?"
-)
+TOOK_PART = _denial("去|来|到|在|有|参加|谈|聊|评|交|做|完成|践诺|承诺", "|还没|[请病事休]了?假|缺席")
 REMINDED = _denial("催|发|提醒|通知|管", "|[交补签来到][好完过上]?了(?![没吗])")
 OWING = _denial("欠")
 """Who 没交 is off the first list, and on the two others."""
@@ -112,7 +110,7 @@ def company_of_a_deed(said: Said) -> Company:
     """Of a service or a pledge: who came to a meeting that is told beside it is another matter."""
     sentences = re.split("[。；\n]", _NOT_OF_THEM.sub("", only_who_took_part(_without_a_talk(said)).text))
     own = [one for one in sentences if not re.search(EVENT, one) or _A_DEED.search(one)]
-    found = company(said.part("。".join(own)))
+    found = company(said.part(_ALL_BUT_THESE.sub("，除了", "。".join(own))))
     whole = _A_WHOLE_GROUP.match(said.marks.plain(_WHEN.sub("", said.text)))
     is_a_group = whole and (not found.named or said.has(_AND_OTHERS)) and said.group() is not None
     is_a_group = is_a_group and not said.has(_SO_MANY_OF_THEM)
@@ -131,9 +129,14 @@ _WHEN = phrase(f"^(?:{DAY}|{PART}|{PERIOD}|{NUMBER}(?=[-到至])|[-到至，])*"
 _A_WHOLE_GROUP = phrase(
     "(?:第?[一二三四五1-5]|[我咱]们)党?小?组(?![长员织])(?![^，。]*(?:[几个位名]人|部分|同志|我|有人|派|代表))"
 )
+_ALL_BUT_THESE = phrase(f"，[就只][差剩]下?(?=(?:{NAME}[、和]?)+了?。?$)")
 _AND_OTHERS = phrase(f"组[和跟、]{NAME}")
-_SO_MANY_OF_THEM = phrase(f"{NUMBER}[个名位]?(?:人|党员|同志)|去了{NUMBER}")
-_THE_COMMITTEE = phrase("(?<![和跟、])支委们?(?:成员)?[都全]|(?<![和跟、])(?:全体|所有)支委(?![和跟、])")
+_SO_MANY_OF_THEM = phrase(
+    f"去了{NUMBER}个?人?(?:$|[，。 ])|{NUMBER}[个名位]?(?:人|党员|同志)(?:参加|去)|几个|组[和跟、]第?{NUMBER}"
+)
+_THE_COMMITTEE = phrase(
+    "(?<![和跟、])支委们?(?:成员)?[都全]|(?<![和跟、])(?:全体|所有)支委(?![和跟、带及与])"
+)
 
 
 _NOT_OF_THEM = phrase(

@@ -47,7 +47,7 @@ _IS_PAST = phrase("^(?!.*(?:原计划|本来))[^的]*(?:昨|前天|上个?(?:周
 _IS_OWED = phrase(f"[还就尚][差欠缺]|不[足够]{LENGTH}")
 _HAVE_NO_DAY_TO_CHECK = frozenset({Intent.LOG_DUES, Intent.LOG_ACTIVITY})
 _TO_COME = phrase(
-    "^[^诺差没]*(?:(?:明天|后天)[再能]?收|(?<!一)下个?(?:周|星期|月)[再要能]?(?:去|收|参加|组织|开展))|^培训要求"
+    "^[^诺差没齐时昨]*(?:(?:明天|后天)[再能]?收|(?<!一)下个?(?:周|星期|月)[再要能]?(?:去|收|参加|组织|开展))|^培训要求"
 )
 _MAY_BE_OWED = frozenset({Intent.LOG_ACTIVITY, Intent.LOG_TALK})
 REPORTS: Mapping[Intent, re.Pattern[str]] = {

@@ -17,14 +17,14 @@ _ANOTHER_END = phrase(f"(?:不对|说错了|还是|，){{0,2}}(?:改成?|延长?
 _FROM_THEN_ON = phrase(f"从?(?P<then>{DAY}|{PERIOD})(?:开始|起)?再?{_RESUME}吧?。?")
 
 
-def of_his_pause(said: Said, shown: str) -> str:
+def of_his_pause(said: Said, shown: str, *, is_paused: bool) -> str:
     """After our last answer; empty where it is of none."""
     said, has_begun = as_days(said).aside(), _HAS_BEGUN.search(shown)
     if _ENDS_IT.fullmatch(said.text) or (has_begun and _TAKES_IT_BACK.fullmatch(said.text)):
         return _RESUME
     if has_begun and (other := _ANOTHER_END.fullmatch(said.text)):
         return f"暂停提醒到{said.plain(other['end'])}"
-    later = _FROM_THEN_ON.fullmatch(said.text)
+    later = _FROM_THEN_ON.fullmatch(said.text) if is_paused else None
     span = said.part(later["then"]).span(Tense.FUTURE) if later else None
     if span is None or span["from"] <= str(said.today):
         return ""

@@ -10,7 +10,7 @@ from bot.language.phrase import phrase
 
 MAY_COUNT_BACK = phrase("(?:上|最[近后]的?)一?[次回]")
 _COUNTED = phrase(f"(?:(?P<but_one>(?<![上补加记算赶马晚早])上上)|上|最[近后]的?).?[次回]的?(?={EVENT})")
-_IS_PASSED_ON = phrase("通知|告|提醒|催|说|[让叫]")
+_IS_OF_MORE = phrase("通知|告|提醒|催|说|[让叫]|以[来后]|之后|空白|格式|[次回][和跟、]")
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +26,7 @@ class CountedBack:
 def counted_back(said: Said) -> CountedBack | None:
     """None where a time is named besides."""
     found = list(_COUNTED.finditer(said.text))
-    if len(found) != 1 or re.search(f"{DAY}|{PERIOD}", said.text) or _IS_PASSED_ON.search(said.words):
+    if len(found) != 1 or re.search(f"{DAY}|{PERIOD}", said.text) or _IS_OF_MORE.search(said.words):
         return None
     (one,), plain = found, said.marks.plain
     event = said.marks.value(said.text[one.end()]).event

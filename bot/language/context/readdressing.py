@@ -16,6 +16,7 @@ from bot.language.exactly.addressees import (
 )
 from bot.language.exactly.addressing import ALL, PASSED_ON, TO
 from bot.language.exactly.put_off import NOW, sent_at
+from bot.language.exactly.those_meant import WHO
 from bot.language.exactly.who_is_told import told_as_well
 from bot.language.intents import Intent, Reading, Slots, Values
 from bot.language.marking import away
@@ -174,6 +175,8 @@ def _next_change(said: Said, at: int, whom: _Whom, words: str) -> tuple[_Whom | 
 
 
 def _changed(how: str, whom: _Whom, rows: list[list[Values]]) -> _Whom | None:
+    if how == "only" and WHO in whom.circles[0] and [one.get(TO) for one in rows[0]] == ["group"]:
+        return replace(whom, circles=[{**whom.circles[0], "group": rows[0][0]["group"]}])
     if how == "only":
         return _Whom([_with_its_post(one, whom) for one in rows[0]], ())
     if how == "on":

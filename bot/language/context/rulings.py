@@ -107,3 +107,7 @@ _A_REQUEST = phrase("(?m)^(?:批假：|[0-9]+\\. |【请假申请】[^0-9]|[^：
 def requests_in(shown: str) -> list[str]:
     """The lines of an answer or a push that each tell of one."""
     return _A_REQUEST.findall(shown)
+
+
+def tells_of_a_verdict(shown: str) -> bool:
+    return shown.startswith(("【请确认】批准请假", "【请确认】不同意请假", "已批准：", "未予批准："))

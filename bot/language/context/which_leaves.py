@@ -26,6 +26,7 @@ _WORD_ON_IT = phrase(
     f"|(?P<YES>(?:可以|予以)?(?:{_GRANTS})|可以|没问题|没意见)"
 )
 _OF_LEAVE = phrase("[假批准]")
+_IS_A_REMARK = phrase("(?:可以|不准)请假|(?:学习|会|党课|党日)(?:没问题|可以|不行)")
 _CLAUSE = phrase("[^，。；！ ]+")
 _EXCEPT = phrase("除了?(?P<these>.+?)(?:[以之]?外|(?=其[他它余]|剩下|别的|都|全|，)|$)|(?P<those>[^，]+)除外")
 _THE_REST = phrase("其[他它余]|剩[下余]|别的|另外?")
@@ -62,13 +63,13 @@ def may_sort_them(words: str) -> bool:
 
 
 def sorted_out(
-    said: Said, waiting: Sequence[AskedFor], listed: Sequence[AskedFor]
+    said: Said, waiting: Sequence[AskedFor], listed: Sequence[AskedFor | None]
 ) -> dict[AskedFor, Verdict] | None:
     """None where more is said, or it is of no leave. Empty where none that waits is as he says.
 
-    `listed` are those before his eyes, in their order.
+    `listed` are those before his eyes, in their order; None is one that waits no more.
     """
-    if not listed and not _OF_LEAVE.search(said.words):
+    if (not listed and not _OF_LEAVE.search(said.words)) or _IS_A_REMARK.search(said.words):
         return None
     text = re.sub(f"{NUMBER}|{ITEM}", lambda found: said.marks.plain(found[0]), as_days(said).text)
     try:
@@ -99,7 +100,7 @@ def _each_verdict(text: str) -> Iterator[tuple[str, Verdict]]:
 class _Sorting:
     said: Said
     waiting: Sequence[AskedFor]
-    listed: Sequence[AskedFor]
+    listed: Sequence[AskedFor | None]
 
     def of(self, verdicts: list[tuple[str, Verdict]]) -> dict[AskedFor, Verdict]:
         """What is said of few stands against what is said of more."""
@@ -133,7 +134,7 @@ class _Sorting:
             or (named is None and not (is_the_rest or _ALL.search(which)))
         ):
             raise _Unread
-        among = (self.listed or self.waiting) if named is None else named
+        among = ([*filter(None, self.listed)] or self.waiting) if named is None else named
         meant = [one for one in among if one not in spared and not (is_the_rest and one in ruled)]
         so_many = _SO_MANY.search(_PLACE.sub("", which))
         if so_many and len(meant) != (small(so_many[1]) if so_many[1] else "俩仨".index(so_many[2]) + 2):
@@ -160,8 +161,10 @@ class _Sorting:
             raise _Unread  # 高翔的明天批: that is when he will
         if not (group or places or why or _MARKS.search(words)):
             return None
-        fits = [one for found in places for one in self._at(found)] if places else list(self.waiting)
+        fits = [one for found in places for one in self._at(found) if one] if places else list(self.waiting)
         people = [self._who(one.people) for one in part.values(NAME)]
+        if people and not places and len(his := [one for one in fits if one.person in people]) == len(people):
+            return his  # each has asked once, and the card shows for what
         return [
             one
             for one in fits
@@ -178,7 +181,7 @@ class _Sorting:
             raise _Unread
         return asking.pop()
 
-    def _at(self, place: re.Match[str]) -> Sequence[AskedFor]:
+    def _at(self, place: re.Match[str]) -> Sequence[AskedFor | None]:
         number = (
             2
             if place["middle"]

@@ -101,6 +101,7 @@ _NO_LEAVE = "|".join(one.value for one in Entered if one is not Entered.LEAVE)
 _A_LEAVE_AND_MORE = phrase(
     f"(?:假[、和跟](?:{_NO_LEAVE}|{EVENT})|(?:{_NO_LEAVE}|{EVENT})[、和跟]请假)(?:都|一起)(?:{_GOES})"
 )
+_SPARES_A_PLAN = phrase(f"预告(?:{STAYS})|除了[^，。]{{0,8}}预告")
 _JUST_NOW = phrase("[把我]*刚[才刚]?(?:登记?|[的那这了吧])*")
 _AND = phrase(f"(?<!^)(?<![我把])[和跟、](?!{NAME})|(?<!{NAME})、")
 
@@ -110,10 +111,9 @@ def may_point(text: str) -> bool:
     return len(text) <= LONGEST and _MAY_BE.search(text) is not None
 
 
-def of_more_than_a_plan(words: str) -> bool:
+def spares_a_plan(words: str) -> bool:
     """撤销签到，党课预告保留 calls no meeting off."""
-    others = (one for kind, one in _KINDS.items() if kind is not Entered.MEETING)
-    return "撤" in words and "预告" in words and ("除了" in words or any(one.search(words) for one in others))
+    return "撤" in words and _SPARES_A_PLAN.search(words) is not None
 
 
 def of_more_than_a_leave(said: Said) -> bool:

@@ -20,10 +20,11 @@ from bot.language.text.secrecy import without_numbers
 _GOES_ON_TO_THE_BOT = phrase(
     "[，。； ](?:另外?|还有|对了|顺便|然后|再|也|同时|你?[帮替给]我|告诉|转告|通知|提醒|催|[跟和给][^，。]{2,8}[说讲])"
     "|提醒我|不对|[说打]错|算了|除[了外]|(?:不[用要必]|别)再?(?:发|催|通知|提醒|告诉)|不用了?(?:$|，)|[吗呢没？]$|没有啊?$|多少|不(?:含|包括)|各发各|[，。 ][记登]上|艾特"
+    "|怎么|咋|什么|几[次个人]|(.)不\\1|可以不$|排[个序名]|语气|客气|简单点|名单发我|就行$|免了|不催|只[催发]|开始签到"
 )
 _ONLY_URGES = phrase(
     f"{DAY}|{PART}|{PERIOD}|{TIME}|{NUMBER}|[让叫请要][他她]?们?|赶[紧快]|抓紧|尽[快早]|快点|及时|[按准]时|记得|[别莫][忘拖]记?|务必|必须|马上"
-    "|参加|登记|召开|组织|安排|完成|落实|处理|办理|提交|照常|正常|时间|下班|到期|[之以]前|还没有?|[这那]个?事儿?|[他她]们?|一直|动静"
+    "|推进|解决|进度|加快|录[入进]|系统|审核|别[漏落]|事情|任务|规定动作|结果|搞定|参加|登记|召开|组织|安排|完成|落实|处理|办理|提交|照常|正常|时间|下班|到期|[之以]前|还没有?|[这那]个?事儿?|[他她]们?|一直|动静"
     "|(?<!签)到|[开会上补登学来去在把的了前下个次有都再点交报办弄改完好掉齐内一快儿吧啊哈呀呗，。！ ]"
 )
 _OUR_MATTERS = phrase(
@@ -31,6 +32,9 @@ _OUR_MATTERS = phrase(
     "|(?<!来)检查(?!台账)|[没去]查|查完|批|[欠缺]的|[没未][开登上]|的会(?!议)|会开"
 )
 _OWED_BY_NAME = {"talk": phrase("谈"), "volunteering": phrase("志愿"), "dues": phrase("党费")}
+_SAYS_WHAT_TO_DO = phrase(
+    "[把交带写填领报送发来去到穿戴看读学找关签]|准备|更新|归档|整理|注意|不[得要许准用]|严禁|别|提前|已经"
+)
 _SIGNS_IN = phrase("签个?到(?![表簿册])|打卡|签一?下")
 _HOLDS_IT = phrase("[开上搞办]了|召开|补|登|[开上]完|组织(?!生活)|安排|抓紧|尽快|赶紧|[没未]")
 _OF_A_MEETING = phrase(f"{EVENT}(?!表|的?(?:会议|发言)?(?:记录|材料|心得|笔记|照片))|(?<={TIME})开会")
@@ -53,6 +57,10 @@ def as_ordered(said: Said, usual: Understanding, marked: Callable[[str], Said]) 
         return usual
     if any(WORDS in one.slots for one in usual.readings):
         return usual if _is_as_read(order, usual) else _in_his_words(order)
+    if order.circles[0].get(TO) == MEMBERS:
+        return _in_his_words(order)  # our reminders are for secretaries
+    if order.verb != "tells" and not _SAYS_WHAT_TO_DO.search(order.words):
+        return usual
     if _is_of_what_is_owed(order, words, usual.readings[0]) or _left_over(words) < 2:
         return usual
     if _SIGNS_IN.search(order.words):
@@ -128,7 +136,7 @@ def _of_a_meeting(order: OrderToTell, words: Said, usual: Understanding) -> Unde
     """To those who are invited it goes with the invitation; who has to hold it gets our reminder."""
     read, (first, *others) = usual.readings[0], order.circles
     are_invited = first.get(TO) in (ALL, "group", "committee") and WHO not in first and not others
-    if read.intent is not Intent.NOTIFY or read.slots.get("what") == "leave" or first.get(TO) == MEMBERS:
+    if read.intent is not Intent.NOTIFY or read.slots.get("what") == "leave":
         return _in_his_words(order)
     if not are_invited:
         is_ours = _HOLDS_IT.search(order.words) and WHO not in first

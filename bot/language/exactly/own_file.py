@@ -1,5 +1,6 @@
 """导出我的学习记录; 把我这一年的记录弄个表: everybody may have his own record as a file, and that is no branch's minutes."""
 
+from bot.domain.activity import Event
 from bot.language.intents import WRITES, Intent, Understanding
 from bot.language.marking.marks import BRANCH, EVENT, NAME, PERIOD
 from bot.language.marking.said import Said, reading
@@ -24,6 +25,7 @@ def own_file(said: Said, read: Understanding) -> Understanding | None:
     is_more = Intent.REFUSE_SECRET in intents or (read.asked is None and not WRITES.isdisjoint(intents))
     if (
         intents == {Intent.EXPORT}
+        and said.event_code() in (None, Event.FRIDAY_STUDY)
         and (his := _OF_A_COLLEAGUE.search(said.text))
         and (who := said.part(his[0]).known())
     ):

@@ -28,8 +28,9 @@ _FORMS = tuple(
         ),
     )
 )
+_AN_HOUR_AT_THE_END = phrase(f"(?:{TIME}|{PART})$")
 _IS_MORE = phrase(
-    "提醒(?![大各])|[叫喊]我|取消$|改[到成]|另外|还有|顺便|谢|不[对用]|每|忘|[吗么呢没]$|前[一两半0-9]|^一[次遍回]"
+    "提醒(?![大各])|[叫喊]我|取消$|改[到成]|另外|还有|顺便|谢|不[对用]|每|忘|[吗么呢没]$|前[一两半0-9]|^一[次遍回]|什么|不了"
 )
 
 
@@ -42,7 +43,15 @@ def plain_reminder(said: Said, usual: Understanding) -> Understanding:
     if (weeks := _IN_WEEKS.search(when)) and (many := int(said.marks.value(weeks[1]))) <= MOST_WEEKS:
         when = when.replace(weeks[0], said.mark_of(said.today + timedelta(weeks=many)))
     moment = own_reminder(said.part(f"{when}提醒我"))
-    if _IS_MORE.search(note.words) or not moment["date"] or moment["date"] < said.today:
+    is_sent_away = "叫我" in said.words and any(one.intent is Intent.LEAVE for one in usual.readings)
+    ends_with_its_hour = not moment["time"] and note.has(_AN_HOUR_AT_THE_END)
+    if (
+        is_sent_away
+        or ends_with_its_hour
+        or _IS_MORE.search(note.words)
+        or not moment["date"]
+        or moment["date"] < said.today
+    ):
         return usual
     slots = {**moment, "note": note_of(note), GIST: _REMINDER}
     return Understanding((reading(Intent.NOTIFY, what=_REMINDER, **slots),))

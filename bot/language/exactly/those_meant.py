@@ -27,5 +27,9 @@ def those_at(words: str, at: int, said: Said) -> tuple[Values, int] | None:
         day = said.marks.plain(mark)
         if words.startswith(day, at) and (found := _BY_THAT_DAY.match(words, at + len(day))):
             on = said.part(mark).glance(Tense.PAST if found["away"] else Tense.FUTURE)
-            return ({TO: ALL, WHO: found.lastgroup, ON: str(on)}, found.end()) if on else None
+            return (
+                ({TO: ALL, WHO: found.lastgroup, ON: str(on)}, found.end())
+                if on and not (found["away"] and on >= said.today)
+                else None
+            )
     return None

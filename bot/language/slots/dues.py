@@ -72,7 +72,7 @@ _THESE_MONTHS = phrase("这([两三])个月")
 def months_paid_for(said: Said) -> dict[str, str] | None:
     """Whatever day they were collected on. 这两个月 are this one and the last."""
     if said.first(PERIOD) is not None:
-        return said.part(re.sub(DAY, "，", said.text)).span(Tense.PAST)
+        return said.part(re.sub(f"(?<![-到至]){DAY}(?![-到至])", "，", said.text)).span(Tense.PAST)
     if these := _THESE_MONTHS.search(said.words):
         first, _ = DaySpan("month", shift=1 - small(these[1])).span(said.today, Tense.PAST)
         return {**_this_month(said), "from": first.isoformat()}
