@@ -12,6 +12,7 @@ from bot.conversation.last_exchange import FRESH
 from bot.conversation.read_anew import AsUsual, is_his_own, plainly_read
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice
+from bot.conversation.waiting import waits
 from bot.conversation.which_request import CHOSEN
 from bot.language.context import rulings
 from bot.language.context.verdicts import Verdict
@@ -19,6 +20,7 @@ from bot.language.context.which_leaves import AskedFor, may_sort_them, sorted_ou
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import reading
+from bot.store.pendings import Pending
 from bot.store.work import Work
 
 OF_ONE_LIST = 8
@@ -28,15 +30,7 @@ _DEEDS = {Verdict.YES: Intent.APPROVE, Verdict.NO: Intent.REFUSE}
 
 def of_those_described(message: Message, as_usual: AsUsual, work: Work) -> tuple[PartSaid, ...]:
     """Nothing where `as_usual` decides on just these, or asks for a leave."""
-    by = message.sender
-    if not (by.offices or by.roles) or not is_his_own(message) or not may_sort_them(message.text):
-        return ()
-    said = message.reader.marked(message.text, by, message.at)
-    requests = leave_requests.waiting(work, by, message.today) if tells_which(said) else []
-    waiting = [AskedFor(one.person, one.leave) for one in requests]
-    if not waiting or _may_be_of_a_problem(message, work):
-        return ()
-    verdicts = sorted_out(said, waiting, _listed(message, waiting, work))
+    waiting, verdicts = _sorted(message, work)
     usual = plainly_read(as_usual) if verdicts is not None else []
     if verdicts is None or any(one.intent is Intent.LEAVE for one in usual):
         return ()
@@ -49,6 +43,32 @@ def of_those_described(message: Message, as_usual: AsUsual, work: Work) -> tuple
     return tuple(
         PartSaid(one.person.name, Understanding((_as_a_reading(one, deed),))) for one, deed in meant.items()
     )
+
+
+def with_those_on_the_card(message: Message, card: Pending, work: Work) -> list[Reading]:
+    """第一个批 ‖ 第二个不批: he goes on down the list, and one yes is for all."""
+    shown = waits(card).readings if card.shown else ()
+    if not shown or any(one.intent not in _DEEDS.values() or CHOSEN not in one.slots for one in shown):
+        return []
+    waiting, verdicts = _sorted(message, work)
+    if not verdicts:
+        return []
+    deeds = {} if rulings.is_of_these_alone(message.text) else _decided_by(shown, waiting)
+    each = ((one, _DEEDS.get(verdicts[one]) if one in verdicts else deeds.get(one)) for one in waiting)
+    return [_as_a_reading(one, deed) for one, deed in each if deed is not None]
+
+
+def _sorted(message: Message, work: Work) -> tuple[list[AskedFor], dict[AskedFor, Verdict] | None]:
+    """All that wait for him, and what he says of them."""
+    by = message.sender
+    if not (by.offices or by.roles) or not is_his_own(message) or not may_sort_them(message.text):
+        return [], None
+    said = message.reader.marked(message.text, by, message.at)
+    requests = leave_requests.waiting(work, by, message.today) if tells_which(said) else []
+    waiting = [AskedFor(one.person, one.leave) for one in requests]
+    if not waiting or _may_be_of_a_problem(message, work):
+        return [], None
+    return waiting, sorted_out(said, waiting, _listed(message, waiting, work))
 
 
 def _may_be_of_a_problem(message: Message, work: Work) -> bool:

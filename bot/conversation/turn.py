@@ -63,6 +63,7 @@ from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
 from bot.conversation.lapsing import YES_OR_NO, not_lapsed
 from bot.conversation.leave_ruled import relents
+from bot.conversation.leaves_sorted import with_those_on_the_card
 from bot.conversation.misunderstood import Misunderstood
 from bot.conversation.no_answer import second_thought
 from bot.conversation.no_question import is_of_what_waits, is_offered
@@ -216,6 +217,9 @@ class Dialogue:
             return self._goes_on(message, work, plainly)
         if notice := not_out_yet(message, understanding, pending, work):
             return together(message, [notice], work)
+        if pending is not None and (verdicts := with_those_on_the_card(message, pending, work)):
+            work.pending.drop(pending.address)
+            return together(message, verdicts, work)
         if told := (
             never_confirmed(message, pending, work)
             or called_off.the_card(message, pending, partial(self._goes_on, message, work), work)

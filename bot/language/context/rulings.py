@@ -111,3 +111,8 @@ def requests_in(shown: str) -> list[str]:
 
 def tells_of_a_verdict(shown: str) -> bool:
     return shown.startswith(("【请确认】批准请假", "【请确认】不同意请假", "已批准：", "未予批准："))
+
+
+def is_of_these_alone(words: str) -> bool:
+    """只批明天的"""
+    return "只" in words
