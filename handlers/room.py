@@ -13,6 +13,7 @@ from bot.domain.refusal import NotFound
 from bot.domain.standard import Part
 from bot.language.context.particulars import Particulars
 from bot.language.intents import Intent
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.slots.room import SAID_SINCE
 from bot.store.work import Work
 
@@ -30,6 +31,8 @@ def log_room(message: Message, work: Work) -> Reply | Proposal:
     if branch is None:
         raise NotFound("这个支部")
     items = message.house.standard.room
+    if message.says(DeedCue.ROOMS_THAT_DIFFER):
+        return Reply("还没有登记：请每个支部单独发一条，如“五支部八有缺制度”。")
     missing = _missing(message, work, branch.name)
     if missing is None:  # whoever may not log it is not asked for more
         permissions.require_grading(message.sender, branch.name, message.today)

@@ -28,7 +28,7 @@ from bot.conversation.each_meeting import each_meeting_changed
 from bot.conversation.errands import with_a_stand_in
 from bot.conversation.for_others import shown_first
 from bot.conversation.hearing import MustWrite
-from bot.conversation.in_full import sentence_by_sentence
+from bot.conversation.in_full import point_by_point, sentence_by_sentence
 from bot.conversation.its_account import with_its_account
 from bot.conversation.joining import joined
 from bot.conversation.leave_given_back import for_another_day
@@ -107,7 +107,7 @@ def own_matter(
         or of_the_listed(as_said, usual, work)
         or parts
     )
-    for second_look in (sentence_by_sentence, with_its_account):
+    for second_look in (sentence_by_sentence, with_its_account, point_by_point):
         parts = second_look(as_said, partial(_as_usual, message, understanding, parts, work), work) or parts
     matters = [one for part in parts for one in _each(message.about(part), part.understanding.readings)]
     if not may_write and not all(route_of(one, one.reading).reads for one in matters):

@@ -9,11 +9,14 @@ from bot.conversation.read_anew import AsUsual, is_his_own, plainly_read
 from bot.conversation.router import Message
 from bot.language.choice.carried_over import in_the_same_week
 from bot.language.context import side_by_side
+from bot.language.context.numbered_points import is_a_whole_matter, numbered_points
 from bot.language.context.spelled_out import may_spare_words, spelled_out
 from bot.language.context.standing_apart import only_whether
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.said import Said
 from bot.language.pruning.row_by_row import timetable
+from bot.language.slots.nudging import WORDS
+from bot.language.text.normalise import clean
 from bot.store.work import Work
 
 
@@ -37,6 +40,22 @@ def sentence_by_sentence(message: Message, as_usual: AsUsual, work: Work) -> tup
             is_better = side_by_side.is_better(found, usual) and not side_by_side.loses_a_deed(found, usual)
             return parts if is_better else ()
     return ()
+
+
+def point_by_point(message: Message, as_usual: AsUsual, work: Work) -> tuple[PartSaid, ...]:
+    """Of a numbered list of matters of several kinds [decision 174]."""
+    points = numbered_points(clean(message.text)) if is_his_own(message) else []
+    parts = _each_alone(message, points, work)
+    firsts = [one.understanding.readings[0] for one in parts]
+    are_whole = all(
+        is_a_whole_matter(_marked(message, one.text), one.understanding.readings[0]) for one in parts
+    )
+    if not are_whole or len({(one.intent, one.slots.get("what")) for one in firsts}) < 2:
+        return ()
+    its_words = ("topic", "note", WORDS, "event", "to", "what")
+    return (
+        parts if side_by_side.is_better(_readings(message, parts), plainly_read(as_usual), its_words) else ()
+    )
 
 
 def _each_alone(message: Message, sentences: Sequence[str], work: Work) -> tuple[PartSaid, ...]:

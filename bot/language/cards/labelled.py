@@ -44,7 +44,7 @@ def _called(said: Said, who: str) -> str:
     return said.speaker.name if who == "我" else next((one.name for one in said.part(who).known()), "")
 
 
-_ITS_TOPIC = phrase(f"((?:主题|题目|议题|内容){_TO})([^，。；]+)")
+_ITS_TOPIC = phrase(f"((?:主题|题目|议题|内容)(?:[写记]错了，(?:应该)?)?{_TO})([^，。；]+)")
 
 
 def with_its_topic_as_words(said: Said) -> Said:

@@ -111,6 +111,10 @@ _ORDERS = {
         phrase("请假"),
     ),
 }
+_ONLY_ONE_DAY = {
+    Intent.APPLY_STAR: phrase("^(?:我们)?明年(?:争取|力争|再|要)[^，。]*。?$"),
+    Intent.REGRADE_ITEM: phrase("^[^，。]*再不[^，。]{1,4}就"),
+}
 _GIVEN_UP = phrase("，(?:还是|后来|现在)(?:算了|不用了)。?$")
 _NO_FAULT = phrase(
     "^[^，。；]*(?:(?:并未|并无|无人?|不)(?:缺[漏席失项]?|遗漏|欠[缴交]|拖欠)|(?:(?<=齐全)，)?无[需须]整改)。?$"
@@ -126,6 +130,8 @@ def is_unreal(said: Said, deed: Intent) -> bool:
         return _has_not_been(said, deed) or (deed in _HAVE_NO_DAY_TO_CHECK and _is_still_to_come(said))
     if deed is Intent.ADD_FINDING:
         return _finds_no_fault(said)
+    if deed in _ONLY_ONE_DAY and _ONLY_ONE_DAY[deed].search(said.words):
+        return True
     if deed not in _ORDERS or said.puts_a_question:
         return False
     (governed, verb), clauses = _ORDERS[deed], _CLAUSE.findall(_GIVEN_UP.sub("", said.text))

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from bot.language.context.spelled_out import item_by_item
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.marking import mood
+from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.marking.turns import SLIPS
@@ -47,7 +48,7 @@ _ITS_WORDS: Mapping[Intent, re.Pattern[str]] = {
     Intent.REFUSE: _with("不同意|不[批准]|驳回", "假|延", _WHICH),
     Intent.VERIFY_ITEM: _with(f"通过|销号|^{DAY}没问题$", _WHICH),
     Intent.RETURN_ITEM: _with("退回|打回|不通过", _WHICH),
-    Intent.SUBMIT_ITEM: _with("[改弄补做][完好齐]|完成|已[补更换改]", f"{ITEM}|^{DAY}"),
+    Intent.SUBMIT_ITEM: _with("[改弄补做][完好齐]|完成|已[补更换改整]", f"{ITEM}|^{DAY}"),
     Intent.EXTEND_ITEM: _with("申请延", f"{ITEM}|^{DAY}"),
     Intent.PLAN_ITEM: _with("负责", f"{ITEM}|^{DAY}", NAME),
     Intent.NOTIFY: _with(f"{_TELLS}|{_HAS_IT_DONE.pattern}|{_REMINDS}|催(?![了过着多])"),
@@ -92,7 +93,7 @@ def stand_apart(first: Said, one: Reading, second: Said, other: Reading) -> bool
         if other.intent is Intent.LEAVE or re.match(f"{DAY}{DAY}|{ITEM}", second.text)
         else _SEAM.split(second.text)[0]
     )
-    if not _names_it(first.text, one) or not _names_it(opening, other):
+    if not names_it(first.text, one) or not names_it(opening, other):
         return False
     if _has_words(one):
         return _ends_the_words(first, one, second, other)
@@ -105,7 +106,7 @@ def stand_apart(first: Said, one: Reading, second: Said, other: Reading) -> bool
     return not _is_of_the_same(first, one, second, other)
 
 
-def _names_it(text: str, one: Reading) -> bool:
+def names_it(text: str, one: Reading) -> bool:
     return one.intent in _ITS_WORDS and _ITS_WORDS[one.intent].match(text) is not None
 
 
@@ -161,6 +162,8 @@ def _is_an_errand(first: Said, one: Reading, second: Said, other: Reading) -> bo
         return False
     if one.intent in _OF_PLANS:
         return _has_words(other) and not {"names", "time"}.isdisjoint(other.slots)
+    if one.intent is Intent.LEAVE and other.slots.get("what") == "check_in":
+        return one.slots.get("date") == str(first.today)  # else he alone would be urged to sign in
     return _has_words(other) or (one.intent in WRITES - {Intent.NOTIFY} and "names" in other.slots)
 
 
@@ -170,6 +173,10 @@ def _is_of_the_same(first: Said, one: Reading, second: Said, other: Reading) -> 
     if len(both) == 1:
         is_beside_him = not first.known() and one.intent in _ONES_OWN and not first.speaker.offices
         return not (re.match(f"{NAME}也", second.text) and (is_beside_him or one.intent is Intent.LOG_TALK))
+    if second.words == "签到" and not both & _WITH_A_NOTE and both.isdisjoint(_OF_PLANS | {Intent.LEAVE}):
+        return False
+    if other.intent is Intent.LEAVE and _is_of_another_and_today(first, one, second):
+        return False
     if both == {Intent.MAKE_UP, Intent.LOG_STUDY}:
         return not re.search(
             f"(?<![跟和对])我(?:{DAY}|{PART}|也)*自学" if first.known() else "^我?[又还]自学", second.text
@@ -186,6 +193,13 @@ def _is_of_the_same(first: Said, one: Reading, second: Said, other: Reading) -> 
         return True
     may_be_his = other.intent in _ONES_OWN and first.known() and not re.search(f"{NAME}|我", second.text)
     return bool(may_be_his) or both <= _OF_PLANS
+
+
+def _is_of_another_and_today(first: Said, one: Reading, leave: Said) -> bool:
+    """下周三上党课，孙涛今天请病假: it is no leave from that, and no reason for it."""
+    is_apart = one.intent is Intent.PLAN_MEETING or one.slots.get("what") == "leave"
+    is_another = bool(leave.known()) and set(leave.known()).isdisjoint(first.known())
+    return is_apart and is_another and leave.glance(Tense.FUTURE) == leave.today != first.glance(Tense.FUTURE)
 
 
 _OF_A_DAY = frozenset({Intent.LOG_STUDY, Intent.LOG_TALK, Intent.LOG_ACTIVITY})

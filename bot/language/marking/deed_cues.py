@@ -29,5 +29,6 @@ class DeedCue(Shade):
         "|学了[2-9两三四五六七]天，?每天"
     )
     HOURS_STILL_OWED = "[还就][差缺].{1,4}学时"
+    ROOMS_THAT_DIFFER = "支部[^，。；]*[齐缺][^，。；]*[，。；][^，。；]{1,5}支部[^，。；]*[齐缺]"
     SPARES_EVERYBODY = "(?:别|不[用要必])再?提醒(?:大家|他们|同志们)"
     ONLY_NAMES_THE_SHEET = "^[^签]*签到[表册簿][^签]*$"

@@ -2,14 +2,14 @@
 
 import re
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, timedelta
 
 from bot.domain.calendar import WorkCalendar
 from bot.language.intents import Intent, Reading, Values
 from bot.language.marking.branches import ALL
 from bot.language.marking.dates import mark_dates
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY, NUMBER, PART, PERIOD, Marks
+from bot.language.marking.marks import BRANCH, DAY, LENGTH, NUMBER, PART, PERIOD, Marks
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.findings import which_branch
@@ -60,6 +60,7 @@ def of_all_branches(said: Said) -> bool:
 def inspection(said: Said) -> list[Reading]:
     """A campaign where one is named, else that of a quarter."""
     branch = ALL if of_all_branches(said) else said.branch_name(default=False)
+    branch = said.speaker.branch if said.first(BRANCH) == said.speaker.branch else branch  # by its name
     if not said.has(_CAMPAIGN):
         of_a_year = said.first(PERIOD) and _THE_YEARS_END.search(said.words)
         quarters = [one for one in re.findall(PERIOD, said.text) if said.marks.value(one).unit == "quarter"]
@@ -83,6 +84,7 @@ _FROM_TO = phrase(f"({DAY})(?:开始|起)?[，。 ]*(?:到|至|[-—~]+)[，。 
 _BY_THEN = phrase(
     f"({DAY})(?:之前|以前|前|为止|止|(?:要|得)?(?:跑|查|检查|弄|搞|结束)完?|(?<=[查延改，,]到.))"
 )
+_FOR_SO_LONG = phrase(f"(?:为期|历时|持续)({LENGTH})")
 _FROM_THEN = phrase(f"({DAY})(?:就|正式)?(?:开始|起|启动)")
 
 
@@ -101,9 +103,12 @@ def time_of_it(text: str, today: date, calendar: WorkCalendar) -> dict[str, str]
     )
     if both and first and last and last < first:  # 下周一到周五
         last = marks.value(both[2]).on(first, Tense.FUTURE, calendar)
+    if last is None and (lasts := _FOR_SO_LONG.search(said)) and (days := marks.value(lasts[1]).days):
+        last = (first or today) + timedelta(days=days - 1)
     return {name: value.isoformat() for name, value in (("first", first), ("last", last)) if value}
 
 
+_ITS_BRANCH = phrase(f"(?<=启动|开展){BRANCH}的?(?=党费|台账|.会)")
 _WHEN_IT_BEGINS = phrase(
     f"^(?:{DAY}|{PERIOD}|对?{BRANCH}|准备|打算|计划|决定|机关党委|[帮给]?我们?|请|再|[和、至到])+"
     f"(?:开展|启动|搞)(?:一?{NUMBER}?[次个])?(?=..)"
@@ -116,7 +121,7 @@ def _campaign_title(said: Said) -> str | None:
         found = title.search(said.text)
         if found is None:
             continue
-        words = said.plain(_WHEN_IT_BEGINS.sub("", found["t"]))
+        words = said.plain(_ITS_BRANCH.sub("", _WHEN_IT_BEGINS.sub("", found["t"])))
         words = re.sub(
             "^(?:请|从|今天|现在|起|在|全院|各支部|启动|开展|开始|组织(?!生活)|部署|发起|布置|进行|搞|一次|个|安排|正式|我们"
             "|新建|建)+",

@@ -34,10 +34,17 @@ _GRADES = (
     ("average", phrase(f"一般{_IS}")),
     ("poor", phrase(f"(?<![还就只才])差{_IS}(?![票人个张]+(?:人|没|未))")),
 )
+_A_GRADE = phrase("较好|好|一般|差")
+_COUNT_FIRST = phrase(f"([0-9]+|[{CHINESE}]+)[票人个张][， ]?({_A_GRADE.pattern})")
+_ENDS_WITH_A_GRADE = phrase(f"(?:{_A_GRADE.pattern})[，。； ]*$")
+"""4票好2票较好; not 共7票好4票较好3票."""
 _LEVEL = phrase("L[123]", re.IGNORECASE)
 
 
 def _votes(words: str) -> dict[str, int]:
+    words = re.sub("[“”]", "", words)
+    if _ENDS_WITH_A_GRADE.search(words) and len(_COUNT_FIRST.findall(words)) == len(_A_GRADE.findall(words)):
+        words = _COUNT_FIRST.sub(r"\2\1票，", words)
     said = {grade: found[1] for grade, pattern in _GRADES if (found := pattern.search(words))}
     return {grade: int(many) if many.isdigit() else small(many) or 0 for grade, many in said.items()}
 
@@ -81,7 +88,7 @@ def with_other_votes(said: Said, card: Sequence[Reading]) -> tuple[Reading, ...]
 
 
 _REPORTS = phrase(
-    "(?:^|[，。：；])(?P<n>(?!述职|测评)(?![^，。]{0,4}(?:支部|党委|党组|党员|年度|今年|我))[\u4e00-\u9fff·]{2,4}?)(?:同志|书记|副书记)?的?(?:述职|测评)"
+    "(?:^|[，。：；]|(?<=党委)对)(?P<n>(?!述职|测评)(?![^，。]{0,4}(?:支部|党委|党组|党员|年度|今年|我))[\u4e00-\u9fff·]{2,4}?)(?:同志|书记|副书记)?的?(?:述职|测评)"
 )
 _OWN_REPORT = phrase("我(?:的)?述职")
 
@@ -105,7 +112,7 @@ _TERM_MATTERS = (
     ("extended", phrase("(?:批准|同意|批复|准予)[^，。]{0,10}延期换届|延期换届[^，。]{0,8}(?:批准|批复|同意)|(?:换届|任期|届期)[^，。]{0,8}延期?[到至]")),
     ("filled", phrase(f"补选[^，。]{{0,16}}(?:为|当选|任|完成|产生|了){_POST}?|{_POST}[^，。]{{0,6}}补选(?:好|完|到位|了)")),
     ("vacant", phrase(f"{_POST}[^，。]{{0,8}}空缺|空缺[^，。]{{0,6}}{_POST}")),
-    ("elected", phrase("换届(?:选举)?[^，。]{0,8}(?:完成|结束|选出|产生|当选|搞完|开完|到位)|(?:完成|结束|搞完)了?换届|选举产生[^，。]{0,6}(?:新一届|支委|支部委员)")),
+    ("elected", phrase("换届(?:选举)?[^，。]{0,8}(?:完成|结束|选出|产生|当选|搞完|开完|到位)|(?:完成|结束|搞完)了?换届|已经?换届|换[了完]届|(?<![要该快])换届了|换届，任期|选举产生[^，。]{0,6}(?:新一届|支委|支部委员)")),
 )  # fmt: skip
 """What happened to a term of office, and the words it is told in."""
 
