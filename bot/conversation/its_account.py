@@ -14,6 +14,7 @@ from bot.domain.case import Case
 from bot.language.context.its_account import MAY_HAVE_ONE, StepAndAccount, StepTold, step_and_account
 from bot.language.context.problem_turns import ListedProblem
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
+from bot.language.marking.cues import Cue
 from bot.language.marking.said import reading
 from bot.language.text.normalise import clean
 from bot.store.work import Work
@@ -57,7 +58,7 @@ def with_its_account(message: Message, as_usual: AsUsual, work: Work) -> tuple[P
     logged = [one for one in usual if one.intent in _MAY_BE_LOGGED_TOO]
     if logged and logged != usual and "，" not in told.account:
         return ()  # 1号改好了，12月党费收齐了 are two matters
-    beside = logged if told.kind is StepTold.DONE else []
+    beside = [one for one in logged if told.kind is StepTold.DONE or one.intent is Intent.LOG_DUES]
     if not steps or wants_more or _is_as_read(steps, [one for one in usual if one not in beside]):
         return ()
     each = [
@@ -73,13 +74,17 @@ def _steps(message: Message, told: StepAndAccount) -> list[Reading]:
     values = {name: read.slots[name] for name in _ITS_VALUES if name in read.slots and read.intent is deed}
     if told.kind in (StepTold.MORE_TIME, StepTold.GIVEN) and (not values or alone.asked is not None):
         return []
-    return [reading(deed, item=int(one), note=told.account, **values) for one in told.numbers]
+    is_no_measure = told.kind is StepTold.GIVEN and Cue.SPEAKER.is_in(told.account)
+    return [
+        reading(deed, item=int(one), note=None if is_no_measure else told.account, **values)
+        for one in told.numbers
+    ]
 
 
 def _is_as_read(steps: Sequence[Reading], usual: Sequence[Reading]) -> bool:
     def is_the_same(step: Reading, read: Reading) -> bool:
         has_its_values = all(read.slots.get(name) == step.slots.get(name) for name in _ITS_VALUES)
-        left_out = sum(one not in read.slots.get("note", "") for one in step.slots["note"])
+        left_out = sum(one not in read.slots.get("note", "") for one in step.slots.get("note", ""))
         is_of_it = number_on(read) == number_on(step) or not number_on(read).isdigit()
         return read.intent is step.intent and is_of_it and has_its_values and left_out <= A_WORD
 

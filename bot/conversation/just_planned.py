@@ -24,6 +24,7 @@ from bot.language.marking.said import Said
 from bot.language.marking.said import reading as said_of
 from bot.language.slots.apart import each
 from bot.language.slots.changes import amend, in_that_week, without_old_values
+from bot.language.slots.nudging import WORDS
 from bot.language.slots.telling import asks_for_notice
 from bot.language.slots.topics import place, take_topic
 from bot.store.work import Work
@@ -235,5 +236,8 @@ def with_its_invitation(
     is_to_all = [one.slots.get(TO) for one in alone.readings] == [ALL]
     read = message.reader.read(message.text, message.sender, message.at) if is_to_all else alone
     is_a_note = [(one.intent, set(one.slots)) for one in read.readings] == [(Intent.NOTIFY, {"what", "note"})]
-    plan = last_plan(message, work) if is_to_all and is_a_note and "：" not in said.words else None
+    is_all_of_it = (
+        is_a_note and alone.readings[0].slots.get(WORDS, "").lstrip("请") == read.readings[0].slots["note"]
+    )
+    plan = last_plan(message, work) if is_to_all and is_all_of_it and "：" not in said.words else None
     return read if plan is not None and wording.day(plan.held_on) in shown_last(message, work) else None

@@ -1,30 +1,56 @@
 """Words whose day, hour or branch leans on our last answer are heard as if they had been said in full [decision 161]."""
 
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs.study import is_study_day
-from bot.conversation.hearing import Heard, Listener
+from bot.conversation.hearing import Heard, Listener, Sense
 from bot.conversation.last_exchange import FRESH
+from bot.conversation.waiting import waits
+from bot.conversation.while_asked import is_a_fresh_question
 from bot.domain import permissions
 from bot.domain.activity import Event, State
+from bot.language.cards.no_answer_yet import MAY_BE_ROUNDABOUT, bare_answer, is_the_reason
 from bot.language.context import by_the_card, near_it
 from bot.language.context.his_pause import MAY_BE_OF_A_PAUSE, of_his_pause
 from bot.language.context.last_but_one import MAY_COUNT_BACK, counted_back
 from bot.language.context.subject import catchwords
 from bot.language.intents import Intent
-from bot.language.marking.branches import ALL, OWN
+from bot.language.marking.branches import OWN
 from bot.language.marking.marks import BRANCH
+from bot.language.marking.said import Said
 from bot.store.work import Work
 
-A_YEAR = 360
+A_MONTH, A_YEAR = 28, 360
 
 
 def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
-    for way in (_of_his_pause, _with_its_month, _with_its_labels, _with_its_branch, _with_its_day):
+    for way in (
+        _as_an_answer,
+        _of_his_pause,
+        _with_its_month,
+        _with_its_labels,
+        _with_its_branch,
+        _with_its_day,
+    ):
         heard = way(heard, listener, work)
     return heard
+
+
+def _as_an_answer(heard: Heard, listener: Listener, work: Work) -> Heard:
+    """To the question that waits [decision 175]."""
+    incoming = heard.incoming
+    if heard.speaker is None or incoming.tap or incoming.quoted or not MAY_BE_ROUNDABOUT.match(heard.text):
+        return heard
+    question = work.pending.get(str(incoming.address))
+    if question is None or not is_a_fresh_question(question, incoming.at):
+        return heard
+    if is_the_reason(heard.text, waits(question)):
+        return heard._replace(sense=Sense(heard.sense.understanding))  # it only sounds like a question
+    said = listener.reader(heard.roster).marked(heard.text, heard.speaker, incoming.at)
+    words = bare_answer(said, waits(question))
+    return listener.hear(replace(incoming, text=words), heard.roster) if words else heard
 
 
 def _of_his_pause(heard: Heard, listener: Listener, work: Work) -> Heard:
@@ -81,29 +107,30 @@ def _with_its_day(heard: Heard, listener: Listener, work: Work) -> Heard:
     if by is None or incoming.tap or not MAY_COUNT_BACK.search(heard.text):
         return heard
     said = listener.reader(heard.roster).marked(heard.text, by, incoming.at)
-    counted, branch, today = counted_back(said), said.branch_name() or by.branch, said.today
+    counted = counted_back(said)
     wants_a_file = all(one.intent is Intent.EXPORT for one in heard.sense.understanding.readings)
     if counted is None or (counted.steps == 1 and not wants_a_file):
         return heard
-    named = set(said.values(BRANCH))
-    is_of_one = len(named) == 1 and ALL not in named if by.roles else named <= {OWN, by.branch}
-    if (
-        not is_of_one
-        or heard.roster.branch(branch) is None
-        or (branch != by.branch and not permissions.may_rank(by))
-    ):
-        return heard
-    on_record = work.records.find(branch, today - timedelta(days=A_YEAR), today, event=counted.event)
-    group = said.group() or (by.group if branch == by.branch else None)
-    days = {
-        one.held_on
-        for one in on_record
-        if one.state is not State.PLANNED and (group is None or one.group in (None, group))
-    }
-    if counted.event is Event.FRIDAY_STUDY:  # also where nobody has logged it yet
-        lately = (today - timedelta(days=back) for back in range(1, 7 * counted.steps + 1))
-        days |= {one for one in lately if is_study_day(work, said.calendar, branch, one)}
+    days = _days_held(said, counted.event, work)
     if len(days) < counted.steps:
         return heard
-    words = f"{counted.before}{wording.full_day(sorted(days)[-counted.steps])}{counted.behind}"
+    words = f"{counted.before}{wording.full_day(days[-counted.steps])}{counted.behind}"
     return listener.hear(replace(incoming, text=words), heard.roster)
+
+
+def _days_held(said: Said, event: Event, work: Work) -> list[date]:
+    """A Friday counts also where nobody has logged it yet. Several branches have no other days in common."""
+    by, today, named = said.speaker, said.today, set(said.values(BRANCH))
+    branch = said.branch_name() or by.branch
+    lately = [today - timedelta(days=back) for back in range(A_MONTH, 0, -1) if event is Event.FRIDAY_STUDY]
+    is_of_one = len(named) == 1 if by.roles else named <= {OWN, by.branch}
+    may_know = branch == by.branch or permissions.may_rank(by)
+    if not (is_of_one and may_know and work.people.roster().branch(branch)):
+        return list(filter(said.calendar.is_study_friday, lately))
+    group = said.group() or (by.group if branch == by.branch else None)
+    logged = {
+        one.held_on
+        for one in work.records.find(branch, today - timedelta(days=A_YEAR), today, event=event)
+        if one.state is not State.PLANNED and (group is None or one.group in (None, group))
+    }
+    return sorted(logged | {one for one in lately if is_study_day(work, said.calendar, branch, one)})

@@ -37,6 +37,7 @@ from bot.conversation import (
     task_given,
     waiting,
     what_follows,
+    while_asked,
     whom,
     worries,
 )
@@ -168,6 +169,8 @@ class Dialogue:
         waits, goes_on = waiting.current(message, work), partial(self._goes_on, message, work)
         if waits is None and same_subject.is_of_the_list_before(message, work):
             return Reply(same_subject.WHICH_OF_THEM)
+        if waits is not None and (told := while_asked.answered(message, waits, work)):
+            return told
         pieces = in_pieces.Pieces(message, alone, before, waits, work)
         others = [
             *called_off.the_record(message, work),

@@ -97,7 +97,7 @@ def halves(said: Said) -> Iterator[Halves]:
     """The question with what leads up to it, then without."""
     if not SHORTEST <= len(said.words) <= LONGEST or said.has(TAKES_BACK) or mood.forwarded(said.words):
         return
-    if "问题：" in said.words and not _JOINT.search(said.words):
+    if ("问题：" in said.words or "八有，" in said.words) and not _JOINT.search(said.words):
         return  # whatever follows is part of it
     clauses = _CLAUSE.findall(said.marks.plain(with_its_pauses(said).text))
     asking = [at for at, one in enumerate(clauses) if _asks(one)]

@@ -8,6 +8,7 @@ from bot.language.phrase import phrase
 
 LONGEST, MOST = 300, 6
 _HEADING = phrase("^(?:有|说)?[两三四五几][件个]事[儿情]?[：，。]?\\s*")
+_INVITES = phrase("^(?!.*提醒我).*(?:参[加会]|[准按]时|迟到|请假|带|不用来|别来)")
 _POINT = phrase("(?:^|(?<=[，。； \n])|(?<=签到))（?([1-6])(?:[、）。]|\\.(?![0-9]+个?(?:小时|学时|分)))\\s*")
 
 
@@ -25,6 +26,8 @@ def is_a_whole_matter(point: Said, read: Reading) -> bool:
         return point.names_a_day() and not {"present", "leave", "absent"}.isdisjoint(read.slots)
     if read.intent is Intent.LOG_STUDY:
         return point.names_a_day() and "minutes" in read.slots
+    if read.intent is Intent.NOTIFY and (read.slots.get("what") == "event" or _INVITES.search(point.words)):
+        return False  # it is the notice of the point before it
     if read.intent in WRITES:
         return names_it(item_by_item(point).text, read)
     return read.intent is not Intent.OTHER and (point.in_its_mood().asks or read.slots.get("what") == "paid")

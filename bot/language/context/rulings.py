@@ -114,5 +114,5 @@ def tells_of_a_verdict(shown: str) -> bool:
 
 
 def is_of_these_alone(words: str) -> bool:
-    """只批明天的"""
-    return "只" in words
+    """只批明天的; 是批第二个"""
+    return "只" in words or words.startswith("是")

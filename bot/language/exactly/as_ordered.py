@@ -35,6 +35,7 @@ _OWED_BY_NAME = {"talk": phrase("谈"), "volunteering": phrase("志愿"), "dues"
 _SAYS_WHAT_TO_DO = phrase(
     "[把交带写填领报送发来去到穿戴看读学找关签]|准备|更新|归档|整理|注意|不[得要许准用]|严禁|别|提前|已经"
 )
+_HANDS_IN = phrase("[交带领填]")
 _SIGNS_IN = phrase("签个?到(?![表簿册])|打卡|签一?下")
 _HOLDS_IT = phrase("[开上搞办]了|召开|补|登|[开上]完|组织(?!生活)|安排|抓紧|尽快|赶紧|[没未]")
 _OF_A_MEETING = phrase(f"{EVENT}(?!表|的?(?:会议|发言)?(?:记录|材料|心得|笔记|照片))|(?<={TIME})开会")
@@ -95,7 +96,8 @@ def _has_its_own_way(order: OrderToTell, usual: Understanding) -> bool:
     gives_a_task = order.verb == "has" and _is_to_people(order) and intents != {Intent.HELP}
     if gives_a_task or order.stands_last or (intents & WRITES and _HIS_OWN_DEED.search(order.words)):
         return True
-    return not intents & WRITES <= _MISTAKEN_FOR and not _FORBIDS_LEAVE.search(order.words)
+    of_leave = {Intent.LEAVE, Intent.REFUSE} if _FORBIDS_LEAVE.search(order.words) else set()
+    return not intents & WRITES <= _MISTAKEN_FOR | of_leave
 
 
 def _is_as_read(order: OrderToTell, usual: Understanding) -> bool:
@@ -114,6 +116,8 @@ def _is_as_read(order: OrderToTell, usual: Understanding) -> bool:
 
 def _is_of_what_is_owed(order: OrderToTell, words: Said, read: Reading) -> bool:
     """Our reminder goes to those alone who owe it, and tells each what."""
+    if order.circles[0].get(WHO) == "make_up" and order.verb == "urges" and not _HANDS_IN.search(order.words):
+        return True
     if _SIGNS_IN.search(order.words):
         return read.intent is Intent.NOTIFY and words.glance(Tense.FUTURE) in (None, words.today)
     its_word = _OWED_BY_NAME.get(str(read.slots.get("what")))

@@ -48,6 +48,7 @@ BRANCHES = "branches"
 _EVERY_ONE = phrase("全覆盖|一个不[落漏]|^全[部院]$|(?:十.?|\\d\\d)个党?支部")
 
 
+_OF_THAT_BRANCH = phrase(f"^(?:对|启动){BRANCH}(?![以之]?外)")
 _THE_YEARS_END = phrase("^(?!.*[季月](?![0-9一二三十底])).*年[度终]")
 """2026年度年终检查 names no quarter, least of all the first."""
 
@@ -60,7 +61,8 @@ def of_all_branches(said: Said) -> bool:
 def inspection(said: Said) -> list[Reading]:
     """A campaign where one is named, else that of a quarter."""
     branch = ALL if of_all_branches(said) else said.branch_name(default=False)
-    branch = said.speaker.branch if said.first(BRANCH) == said.speaker.branch else branch  # by its name
+    if said.first(BRANCH) == said.speaker.branch and said.has(_OF_THAT_BRANCH):
+        branch = said.speaker.branch
     if not said.has(_CAMPAIGN):
         of_a_year = said.first(PERIOD) and _THE_YEARS_END.search(said.words)
         quarters = [one for one in re.findall(PERIOD, said.text) if said.marks.value(one).unit == "quarter"]
@@ -84,8 +86,8 @@ _FROM_TO = phrase(f"({DAY})(?:开始|起)?[，。 ]*(?:到|至|[-—~]+)[，。 
 _BY_THEN = phrase(
     f"({DAY})(?:之前|以前|前|为止|止|(?:要|得)?(?:跑|查|检查|弄|搞|结束)完?|(?<=[查延改，,]到.))"
 )
-_FOR_SO_LONG = phrase(f"(?:为期|历时|持续)({LENGTH})")
-_FROM_THEN = phrase(f"({DAY})(?:就|正式)?(?:开始|起|启动)")
+_FOR_SO_LONG = phrase(f"为期({LENGTH})")
+_FROM_THEN = phrase(f"({DAY})(?:就|正式)?(?:开始|起|启动|开展)")
 
 
 def time_of_it(text: str, today: date, calendar: WorkCalendar) -> dict[str, str]:
@@ -103,7 +105,13 @@ def time_of_it(text: str, today: date, calendar: WorkCalendar) -> dict[str, str]
     )
     if both and first and last and last < first:  # 下周一到周五
         last = marks.value(both[2]).on(first, Tense.FUTURE, calendar)
-    if last is None and (lasts := _FOR_SO_LONG.search(said)) and (days := marks.value(lasts[1]).days):
+    has_its_start = first or not re.search(f"{DAY}|{PERIOD}", said)
+    if (
+        last is None
+        and has_its_start
+        and (lasts := _FOR_SO_LONG.search(said))
+        and (days := marks.value(lasts[1]).days)
+    ):
         last = (first or today) + timedelta(days=days - 1)
     return {name: value.isoformat() for name, value in (("first", first), ("last", last)) if value}
 

@@ -142,6 +142,7 @@ def _report(session: Gathering, whole: Said, surely: bool) -> Reading | None:
 
 _NEARLY_ALL = phrase(
     "^(?!.*(?<![多本上乎分数人])全[到员])(?s:.*)(?:差不多|基本上?|几乎|大部分|大多数?)人?(?:全?都|全)(?:[到来]齐?|在|参加)了?(?:[，。； ]|$)"
+    "|(?:(?:没有?|未|不是)(?:[到来]齐|全[部员]?(?:到[会齐]?|参加))|(?:差不多|基本上?)[到来]齐)(?!.*(?:[到来]齐|[全都]到))"
 )
 """Then who came is asked."""
 _WITH_ANOTHER = phrase(f"(?<!{BRANCH})(?:[和跟与同]{BRANCH}(?=联合|一起|一块|共同|合[办搞开])|联合{BRANCH})")
