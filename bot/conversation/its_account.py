@@ -11,7 +11,7 @@ from bot.conversation.problem_named import open_ones
 from bot.conversation.read_anew import AsUsual, is_his_own, plainly_read
 from bot.conversation.router import Message
 from bot.domain.case import Case
-from bot.language.context.its_account import MAY_HAVE_ONE, StepAndAccount, StepTold, step_and_account
+from bot.language.context.its_account import MAY_HAVE_ONE, KindOfStep, StepAndAccount, step_and_account
 from bot.language.context.problem_turns import ListedProblem
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.language.marking.cues import Cue
@@ -20,10 +20,10 @@ from bot.language.text.normalise import clean
 from bot.store.work import Work
 
 _DEEDS = {
-    StepTold.DONE: Intent.SUBMIT_ITEM,
-    StepTold.MORE_TIME: Intent.EXTEND_ITEM,
-    StepTold.OBJECTS: Intent.OBJECT_ITEM,
-    StepTold.GIVEN: Intent.PLAN_ITEM,
+    KindOfStep.DONE: Intent.SUBMIT_ITEM,
+    KindOfStep.MORE_TIME: Intent.EXTEND_ITEM,
+    KindOfStep.OBJECTS: Intent.OBJECT_ITEM,
+    KindOfStep.GIVEN: Intent.PLAN_ITEM,
 }
 _MAY_BE_LOGGED_TOO = frozenset({Intent.LOG_MEETING, Intent.LOG_DUES, Intent.LOG_TALK, Intent.LOG_ACTIVITY})
 """What was done to put a problem right may count for its own sake."""
@@ -49,7 +49,7 @@ def with_its_account(message: Message, as_usual: AsUsual, work: Work) -> tuple[P
     meant = [one for one in cases if told is not None and one.item.number in told.numbers]
     if told is None or not all(one.being_worked_on for one in meant):
         return ()
-    if told.kind is StepTold.NOT_YET:
+    if told.kind is KindOfStep.NOT_YET:
         taken_for = {one.intent for read in as_usual() for one in read.readings}
         is_misread = taken_for & {Intent.SUBMIT_ITEM, Intent.NOTIFY}
         return (PartSaid(message.text, noted(_not_handed_in(message, meant))),) if is_misread else ()
@@ -58,7 +58,7 @@ def with_its_account(message: Message, as_usual: AsUsual, work: Work) -> tuple[P
     logged = [one for one in usual if one.intent in _MAY_BE_LOGGED_TOO]
     if logged and logged != usual and "，" not in told.account:
         return ()  # 1号改好了，12月党费收齐了 are two matters
-    beside = [one for one in logged if told.kind is StepTold.DONE or one.intent is Intent.LOG_DUES]
+    beside = [one for one in logged if told.kind is KindOfStep.DONE or one.intent is Intent.LOG_DUES]
     if not steps or wants_more or _is_as_read(steps, [one for one in usual if one not in beside]):
         return ()
     each = [
@@ -72,9 +72,9 @@ def _steps(message: Message, told: StepAndAccount) -> list[Reading]:
     alone = message.reader.closely(f"{told.numbers[0]}号问题{told.step}", message.sender, message.at)
     deed, read = _DEEDS[told.kind], alone.readings[0]
     values = {name: read.slots[name] for name in _ITS_VALUES if name in read.slots and read.intent is deed}
-    if told.kind in (StepTold.MORE_TIME, StepTold.GIVEN) and (not values or alone.asked is not None):
+    if told.kind in (KindOfStep.MORE_TIME, KindOfStep.GIVEN) and (not values or alone.asked is not None):
         return []
-    is_no_measure = told.kind is StepTold.GIVEN and Cue.SPEAKER.is_in(told.account)
+    is_no_measure = told.kind is KindOfStep.GIVEN and Cue.SPEAKER.is_in(told.account)
     return [
         reading(deed, item=int(one), note=None if is_no_measure else told.account, **values)
         for one in told.numbers

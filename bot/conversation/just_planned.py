@@ -19,6 +19,7 @@ from bot.language.exactly.addressing import ALL, TO
 from bot.language.intents import Asked, Intent, Reading, Slots, Sure, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.marks import DAY, EVENT
 from bot.language.marking.said import Said
 from bot.language.marking.said import reading as said_of
@@ -239,5 +240,9 @@ def with_its_invitation(
     is_all_of_it = (
         is_a_note and alone.readings[0].slots.get(WORDS, "").lstrip("请") == read.readings[0].slots["note"]
     )
-    plan = last_plan(message, work) if is_to_all and is_all_of_it and "：" not in said.words else None
+    plan = (
+        last_plan(message, work)
+        if is_to_all and is_all_of_it and not said.says(DeedCue.IS_DICTATED)
+        else None
+    )
     return read if plan is not None and wording.day(plan.held_on) in shown_last(message, work) else None

@@ -70,7 +70,7 @@ def doubt(message: Message) -> Wavers | None:
     if not message.answers and is_not_to_be_done(clean(message.text), message.intent):
         return Wavers.NOT_WANTED
     may_be_unreal = (
-        (message.alone or (message.intent is Intent.LOG_DUES and "，" not in message.text))
+        (message.alone or (message.intent is Intent.LOG_DUES and message.says(DeedCue.IS_ONE_CLAUSE)))
         and not message.answers
         and len(message.text) > BARE
         and message.intent in WRITES

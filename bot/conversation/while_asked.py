@@ -16,7 +16,12 @@ from bot.store.work import Work
 
 
 def is_a_fresh_question(pending: Pending, at: datetime) -> bool:
-    return not pending.shown and at - pending.asked_at <= waiting.JUST and not is_a_guess(pending)
+    return (
+        bool(pending.readings)
+        and not pending.shown
+        and at - pending.asked_at <= waiting.JUST
+        and not is_a_guess(pending)
+    )
 
 
 def answered(message: Message, question: Pending, work: Work) -> Reply | None:

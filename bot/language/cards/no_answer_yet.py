@@ -11,9 +11,10 @@ _WHEN = f"(?:{DAY}|{PERIOD}|{PART}|回头|晚点|待会儿?|等会儿?)"
 _ONCE = f"(?:{NUMBER}|一)?下"
 _STALLS = phrase(
     f"(?:[嗯哦呃额，]|在开[庭会]，){{0,3}}(?:等{_ONCE}|等等|稍等(?:{_ONCE})?|等我{LENGTH}|我?还?(?:不知道|不清楚|没想好)|我?(?:忘了|记不清了?|想不起来了?)|随便"
-    f"|我[先再去]?(?:问问|问{_ONCE}|看看|查查|想想)(?:{NAME}|{ITEM}|{DAY})?|{NAME}知道|{_WHEN}(?:才知道|再?告诉你)|回头说"
-    f"|(?:{ITEM}|{DAY})(?:再看看|还没好)|(?:{DAY}|{LENGTH})不[行够]|没[到来]齐)[啊呢吧哈。]*"
+    f"|我[先再去]?(?:问问|问{_ONCE}|看看|查查|想想){NAME}?|我[先再]看看(?:{ITEM}|{DAY})|{NAME}知道|{_WHEN}(?:才知道|再?告诉你)|回头说"
+    f"|(?:{ITEM}|{DAY})(?:再看看|还没好)|没[到来]齐)[啊呢吧哈。]*"
 )
+_RULES_IT_OUT = phrase(f"(?:{DAY}|{LENGTH})不[行够][啊呢吧哈。]*")
 _ONLY_NODS = phrase("(?:好的?|嗯+|哦|收到)。?")
 _IS_A_REASON = phrase(
     "(?!我|.*(?:算了|不用|不退|通过|可以|没问题|[吗谁哪几？]))(?:当[天时]|那天|明明|让他们|[^，]{2,8}(?:还是|仍然?|依然)(?=[坏没不缺旧空])).{2,40}"
@@ -22,9 +23,10 @@ _WITH_A_REASON = (Intent.RETURN_ITEM, Intent.OBJECT_ITEM)
 
 
 def stalls(said: Said, waiting: Waiting) -> bool:
-    """好的 is neither a reason nor the opposite verdict."""
+    """好的 is neither a reason nor the opposite verdict. Of a leave, 明天不行 does tell the day."""
     is_a_nod = _asks_for_a_reason(waiting) and _ONLY_NODS.fullmatch(said.words)
-    return bool(is_a_nod or _STALLS.fullmatch(said.text))
+    rules_it_out = waiting.readings[0].intent is not Intent.LEAVE and _RULES_IT_OUT.fullmatch(said.text)
+    return bool(is_a_nod or rules_it_out or _STALLS.fullmatch(said.text))
 
 
 def is_the_reason(words: str, waiting: Waiting) -> bool:

@@ -13,7 +13,7 @@ _LATER = "(?:[明后]天|下?(?:周|星期)[一二三四五六日]?|月底|(?:[0
 _FINISHED = "(?:整?改|弄)?完[成毕]?|整?改好|弄好|整改到位"
 
 
-class StepTold(Enum):
+class KindOfStep(Enum):
     """By all the words of its clause that do not name the problem."""
 
     DONE = f"已经?(?:全部)?(?:整改|{_FINISHED})了?|(?:{_FINISHED})了|整改完[成毕]"
@@ -28,7 +28,7 @@ class StepTold(Enum):
 
 MAY_HAVE_ONE = phrase("[改弄延]|完[成毕]|异议|复核|负责|牵头")
 _STEPS = {
-    one: phrase(f"的?(?:我们|都|均|整改(?=已|申请|还)){{0,2}}(?P<step>{one.value})") for one in StepTold
+    one: phrase(f"的?(?:我们|都|均|整改(?=已|申请|还)){{0,2}}(?P<step>{one.value})") for one in KindOfStep
 }
 _CLAUSE = phrase("[^，。； ]+")
 _ITS_TERM = phrase(f"(?:{_LATER}|[^，]{{1,3}}[天周]内)(?:{_FINISHED})")
@@ -45,7 +45,7 @@ _SPEAKS_AGAINST_IT = phrase("本来|说是|[还就只][没差在剩缺有]|一�
 @dataclass(frozen=True, slots=True)
 class StepAndAccount:
     numbers: tuple[str, ...]
-    kind: StepTold
+    kind: KindOfStep
     step: str
     account: str
 
@@ -61,13 +61,13 @@ def step_and_account(words: str, listed: Sequence[ListedProblem]) -> StepAndAcco
     if len(steps) != 1:
         return None
     ((clause, numbers, (kind, step)),) = steps
-    terms = [one for one in clauses if kind is StepTold.GIVEN and _ITS_TERM.fullmatch(one)]
+    terms = [one for one in clauses if kind is KindOfStep.GIVEN and _ITS_TERM.fullmatch(one)]
     others = [one for one in clauses if one != clause and one not in terms]
     if any(_is_no_account(one, numbers, listed) for one in others) or (
-        kind is StepTold.GIVEN and len(terms) != 1
+        kind is KindOfStep.GIVEN and len(terms) != 1
     ):
         return None
-    if kind is StepTold.DONE and any(map(_SPEAKS_AGAINST_IT.search, others)):
+    if kind is KindOfStep.DONE and any(map(_SPEAKS_AGAINST_IT.search, others)):
         return None
     return StepAndAccount(numbers, kind, "，".join([step, *terms]), its_own_words("，".join(others)))
 
@@ -78,7 +78,7 @@ def _named(clause: str, listed: Sequence[ListedProblem]) -> tuple[tuple[str, ...
     return (turns[0].numbers, clause[turns[0].end :]) if turns and turns[0].start == 0 else ((), clause)
 
 
-def _step(words: str) -> tuple[StepTold, str] | None:
+def _step(words: str) -> tuple[KindOfStep, str] | None:
     each = ((kind, its.fullmatch(words)) for kind, its in _STEPS.items())
     return next(((kind, found["step"]) for kind, found in each if found), None)
 

@@ -32,5 +32,7 @@ class DeedCue(Shade):
     ROOMS_THAT_DIFFER = (
         "支部[^，。；]*[齐缺][^，。；]*[，。；]第?[0-9一二三四五六七八九十]{1,3}党?支部[^，。；]*[齐缺]"
     )
+    IS_DICTATED = "："
+    IS_ONE_CLAUSE = "^[^，。； ]*。?$"
     SPARES_EVERYBODY = "(?:别|不[用要必])再?提醒(?:大家|他们|同志们)"
     ONLY_NAMES_THE_SHEET = "^[^签]*签到[表册簿][^签]*$"
