@@ -21,6 +21,14 @@ from bot.language.slots.nudging import ONLY, WORDS
 from bot.store.work import Work
 
 MOST_NAMES = 8
+_THOSE_WHO = {
+    "probationary": "预备党员",
+    "full": "正式党员",
+    "make_up": "没补学的同志",
+    "on_leave": "请假的同志",
+    "away": "没到的同志",
+}
+"""Their names stand on the card alone: its title and its receipt may be read by a whole group [privacy 2]."""
 TOO_FAR = f"通知只能定在{notices_in_words.FARTHEST.days}天以内，没有定。可以先给自己定个提醒，如“3月1日提醒我发通知”。"
 
 
@@ -68,7 +76,9 @@ def in_own_words(message: Message, work: Work) -> Reply | Proposal:
         return Proposal(f"转告{whom}", (*later, ("内容", words)), message.slots, "\n".join(remarks))
     note = "\n".join([f"内容：{words}", *_remarks(message, circles), *remarks])
     spared = [("不发", wording.listed(message.slots[BUT]))] if BUT in message.slots else []
-    return Proposal(f"通知{whom}", (("通知", f"{len(found)}人"), *spared, *later), message.slots, note)
+    listed = wording.listed(one.person.name for one in found[:MOST_NAMES]) + "等" * (len(found) > MOST_NAMES)
+    who = [("名单", listed)] if WHO in message.slots else []
+    return Proposal(f"通知{whom}", (("通知", f"{len(found)}人"), *who, *spared, *later), message.slots, note)
 
 
 def put_off_until(message: Message, deed: str) -> Reply:
@@ -111,6 +121,8 @@ def _nudges(circle: Message, work: Work) -> list[Nudge]:
 
 def _name_of(circle: Message, people: Sequence[Person]) -> str:
     to, only = circle.slots.get(TO), circle.slots.get(ONLY)
+    if WHO in circle.slots:
+        return _THOSE_WHO[circle.slots[WHO]]
     if to == INSPECTORS:
         return "各位检查员"
     if to == THE_SAME and len(people) > MOST_NAMES:
@@ -123,8 +135,6 @@ def _name_of(circle: Message, people: Sequence[Person]) -> str:
         return wording.listed(namesakes.told_apart(known, one) for one in people)
     if len(people) <= MOST_NAMES:
         return wording.listed(one.name for one in people)
-    if WHO in circle.slots:
-        return f"{wording.listed(one.name for one in people[:MOST_NAMES])}等"
     group = circle.slots.get("group")
     return f"{wording.group_name(group)}的同志" if group else "本支部同志"
 

@@ -123,9 +123,8 @@ class Own:
             for one in self._marks(account, since, MOST)
             if one.mark is not None and one.mark.presence in {*THERE, Presence.MADE_UP}
         ]
-        meetings = self._meeting(
-            account, since, MOST
-        )  # an older plan is called off, so that people hear of it
+        # an older plan is called off, so that people hear of it
+        meetings = self._meeting(account, since, MOST)
         with_a_mark = {one.study for one in marks if one.study is not None}
         talks = {(one.recorded_at, one.talk.on): one for one in told if one.talk is not None}
         found = [
