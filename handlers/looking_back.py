@@ -8,15 +8,15 @@ from datetime import date
 from bot import wording
 from bot.chat import Reply
 from bot.conversation import whom
+from bot.conversation.handling import together
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import branch_of, period_of
 from bot.domain import permissions
 from bot.domain.activity import Talk
 from bot.domain.ledger import SERVICE_NAMES, Service, ServiceKind
 from bot.domain.people import Person
-from bot.language.intents import Intent
+from bot.language.intents import Intent, Reading
 from bot.store.work import Work
-from handlers.missing_people import who_lacks
 
 routes = Router()
 
@@ -29,7 +29,8 @@ def talked(message: Message, work: Work) -> Reply:
     by, (first, last) = message.sender, _asked_of(message)
     named = list(message.slots.get("names", ()))
     if not named and message.slots.get("branch", by.branch) != by.branch:
-        covered = who_lacks(replace(message, slots={"branch": message.slots["branch"], "duty": "talk"}), work)
+        lacking = Reading(Intent.QUERY_MISSING, {"branch": message.slots["branch"], "duty": "talk"})
+        covered = together(message, [lacking], work)
         return replace(
             covered, text=f"谈了几次只有本支部的书记、副书记能看，别人能看的是还差几人。\n{covered.text}"
         )
