@@ -98,7 +98,11 @@ def of_the_push(message: Message, read: Understanding, work: Work) -> Understand
         return _made_up_instead(it, first) if said.event() is None and read.asked is None else None
     if demand is Demand.WORDS and _cannot_come_to_it(it, first):
         return _passed_back(it)
-    if demand is Demand.VERIFY and pushes.is_of_something_else(said, it.marked):
+    is_of_another_rule = first.intent is Intent.QUERY_RULE and said.indicator() not in (
+        None,
+        it.marked.indicator(),
+    )
+    if demand is Demand.VERIFY and (is_of_another_rule or pushes.is_of_something_else(said, it.marked)):
         return None
     if demand is Demand.VERDICT and _has_its_own_subject(it, first):
         return None
