@@ -296,3 +296,7 @@ def instead_of_that_day(stands: date | None, next_study: date | None) -> str:
     if next_study is not None:
         return f"最近的学习是{day(next_study)}，要请那天的假，请说“{day(next_study)}学习请假”。"
     return "如果是某个会，请说会名，如“支委会请假”。"
+
+
+def by_the_standard(year: int) -> str:
+    return f"以上按{year}年度标准，以机关党委解释为准。"

@@ -3,13 +3,18 @@
 from bot import wording
 from bot.chat import Reply
 from bot.conversation import quoting, whom
+from bot.conversation.in_doubt import NOT_SURE
 from bot.conversation.router import Message, Router
 from bot.domain.activity import Event, due_people
+from bot.domain.measures.checklist import Checklist
+from bot.domain.measures.outcome import ZERO
+from bot.domain.measures.yearly_meeting import YearlyMeeting
 from bot.domain.people import Status
 from bot.domain.quorum import Majority, Quorum
 from bot.domain.standard import Indicator, Standard
 from bot.language.handbook.rule_questions import OfStudy
 from bot.language.intents import Intent
+from bot.language.rulebook.question import RULE_OF
 from bot.store.work import Work
 
 routes = Router()
@@ -43,7 +48,29 @@ def rule(message: Message, work: Work) -> Reply:
     told = in_force or _indicator(standard, asked.indicator)
     if not told:
         return Reply(_not_known(message), aside="这个我不知道，联系人已私信给您。")
-    return Reply(f"{told}\n以上按{standard.year}年度标准，以机关党委解释为准。")
+    return Reply(f"{told}\n{wording.by_the_standard(standard.year)}")
+
+
+@routes.on(Intent.QUERY_RULE, title="这一项怎么规定", reads=True, about=RULE_OF)
+def rule_of(message: Message, work: Work) -> Reply:
+    """Of one indicator, or of an aspect [decision 176]."""
+    standard, slots = message.house.standard, message.slots
+    indicator = standard.indicator(slots.get("indicator", ""))
+    quoted = quoting.quoted(message, work) if slots.get("may_quote") else None
+    if quoted is not None and not _is_of_something_else(quoted, message, slots["indicator"]):
+        return quoted
+    if indicator is None:
+        lines = [_aspect(standard, slots["aspect"])]
+    else:
+        lines = [
+            NOT_SURE if slots.get("in_doubt") else "",
+            _indicator(standard, indicator.id),
+            _for_the_stars(standard, indicator) if slots.get("of_stars") else "",
+            f"要看的材料：{wording.listed(indicator.evidence)}。"
+            if slots.get("of_proof") and indicator.evidence
+            else "",
+        ]
+    return Reply("\n".join(filter(None, [*lines, wording.by_the_standard(standard.year)])))
 
 
 def _is_of_something_else(quoted: Reply, message: Message, id_: str | None) -> bool:
@@ -139,7 +166,35 @@ def _study(standard: Standard, asked: OfStudy | None) -> str:
 def _indicator(standard: Standard, id_: str | None) -> str:
     """What the standard requires of the subject, and how points are taken off."""
     indicator = standard.indicator(id_) if id_ is not None else None
-    return _in_words(indicator) if indicator is not None and indicator.requirement else ""
+    if indicator is None or not indicator.requirement:
+        return ""
+    return _in_words(indicator) + _beside_its_words(standard, indicator)
+
+
+def _beside_its_words(standard: Standard, indicator: Indicator) -> str:
+    """What they only refer to."""
+    measure = indicator.measure
+    if isinstance(measure, YearlyMeeting):
+        (month, day), (last_month, last_day) = measure.window
+        return f"在{month}月{day}日至次年{last_month}月{last_day}日之间开。"
+    if isinstance(measure, Checklist) and measure.items_from:
+        return f"各项是：{wording.listed(one.name for one in standard.room)}。"
+    return ""
+
+
+def _for_the_stars(standard: Standard, indicator: Indicator) -> str:
+    vetoes = [one for one in standard.vetoes if one.enabled and indicator.id in one.indicators]
+    if not vetoes:
+        return "这一项不属于一票否决，只影响得分。"
+    return "".join(
+        f"这一项关系一票否决（{one.name}）：做不到的，最高评{wording.star(one.cap_star)}。" for one in vetoes
+    )
+
+
+def _aspect(standard: Standard, id_: str) -> str:
+    its = [one for one in standard.indicators if one.aspect == id_]
+    each = wording.listed(wording.short(one.name) + wording.points(one.points) for one in its)
+    return f"{standard.aspect_name(id_)}共{wording.points(sum((one.points for one in its), ZERO))}：{each}。"
 
 
 def _in_words(indicator: Indicator) -> str:

@@ -1,4 +1,4 @@
-"""A question that compares figures needs no scene, but the question before it [decision 155]."""
+"""A question that compares figures needs no scene, but the question before it [decision 155]; nor does one for a rule [decision 176]."""
 
 from dataclasses import replace
 
@@ -9,13 +9,14 @@ from bot.conversation.hearing import Sense
 from bot.conversation.router import Message
 from bot.language.figures import question
 from bot.language.intents import Reading, Understanding
+from bot.language.rulebook.question import OF_THE_RULEBOOK
 from bot.store.work import Work
 
 
 def answered(message: Message, sense: Sense, work: Work) -> Reply | None:
     """None where it is no such question."""
     goes_on = _going_on(message, work) if sense.may_compare else None
-    if goes_on is None and message.slots.get("what") != question.FIGURES:
+    if goes_on is None and message.slots.get("what") not in (question.FIGURES, *OF_THE_RULEBOOK):
         return None
     whole = goes_on or message.reading
     if not sense.only_reads:

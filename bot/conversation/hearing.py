@@ -53,6 +53,7 @@ from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
+from bot.language.rulebook import question as rulebook
 from bot.language.slots.changes import came
 from bot.language.slots.fault_sheet import may_be_a_sheet
 from bot.language.slots.whose_leave import is_himself
@@ -73,6 +74,7 @@ class Sense:
     `halves`: it tells of a deed, and asks something. `meant`: he says what he had meant.
     `is_short`: a question of a few words, whose matter may be left out. `may_compare`: the figures asked for before.
     `is_partial`: a question that leaves out of what, whose or when it is, or is not plainly read as one.
+    `otherwise`: of a question for a rule, what it would mean if it were none.
     """
 
     understanding: Understanding
@@ -84,6 +86,7 @@ class Sense:
     is_short: bool = False
     may_compare: bool = False
     is_partial: bool = False
+    otherwise: "Sense | None" = None
 
     @property
     def only_reads(self) -> bool:
@@ -158,6 +161,8 @@ class Listener:
 
     def _sense(self, incoming: Incoming, speaker: Person, text: str, reader: Reader) -> Sense:
         sense = self._as_weighed(incoming, speaker, text, reader)
+        if rule := self._of_the_rulebook(incoming, speaker, text, reader, sense):
+            return Sense(Understanding((rule,)), only_asks=not incoming.address.chat, otherwise=sense)
         is_his_own = _is_his_own(incoming, sense.understanding)
         if is_his_own and not sense.only_asks and only_wants_to_know(clean(text)):
             sense = replace(sense, is_partial=True)
@@ -173,6 +178,21 @@ class Listener:
         if (compares := question.asked(said, sense.understanding)) is not None:
             sense = Sense(Understanding((compares,)), only_asks=not incoming.address.chat)
         return replace(sense, may_compare=question.may_go_on(said))
+
+    def _of_the_rulebook(
+        self, incoming: Incoming, speaker: Person, text: str, reader: Reader, usual: Sense
+    ) -> Reading | None:
+        if incoming.tap or incoming.quoted or usual.meant or not rulebook.may_ask(text):
+            return None
+        if usual.halves and rulebook.may_be_a_deed(
+            reader.marked(usual.halves.told, speaker, incoming.at),
+            reader.closely(usual.halves.told, speaker, incoming.at),
+        ):
+            return None
+        rule = rulebook.asked(
+            reader.marked(text, speaker, incoming.at), usual.understanding, self._house.standard
+        )
+        return None if rule is None or reader.was_taught(text, speaker, incoming.at) else rule
 
     def _as_weighed(self, incoming: Incoming, speaker: Person, text: str, reader: Reader) -> Sense:
         understanding = (reader.closely if incoming.tap is None else reader.read)(text, speaker, incoming.at)

@@ -7,6 +7,7 @@ from bot import wording
 from bot.affairs.study import is_study_day
 from bot.conversation.hearing import Heard, Listener, Sense
 from bot.conversation.last_exchange import FRESH
+from bot.conversation.not_of_it import is_a_guess
 from bot.conversation.waiting import waits
 from bot.conversation.while_asked import is_a_fresh_question
 from bot.domain import permissions
@@ -20,6 +21,7 @@ from bot.language.intents import Intent
 from bot.language.marking.branches import OWN
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said
+from bot.language.rulebook.question import may_be_for_what_waits
 from bot.store.work import Work
 
 A_MONTH, A_YEAR = 28, 360
@@ -27,6 +29,7 @@ A_MONTH, A_YEAR = 28, 360
 
 def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
     for way in (
+        _for_no_rule,
         _as_an_answer,
         _of_his_pause,
         _with_its_month,
@@ -36,6 +39,17 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
     ):
         heard = way(heard, listener, work)
     return heard
+
+
+def _for_no_rule(heard: Heard, _listener: Listener, work: Work) -> Heard:
+    """What waits has the first claim on words that only resemble a question for one [decision 176]."""
+    if heard.sense.otherwise is None:
+        return heard
+    pending = work.pending.get(str(heard.incoming.address))
+    if pending is None or is_a_guess(pending) or heard.incoming.at - pending.asked_at > FRESH:
+        return heard
+    may_be_its = waits(pending).fills or may_be_for_what_waits(heard.text)
+    return heard._replace(sense=heard.sense.otherwise) if may_be_its else heard
 
 
 def _as_an_answer(heard: Heard, listener: Listener, work: Work) -> Heard:

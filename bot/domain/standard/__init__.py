@@ -145,6 +145,7 @@ class Standard:
     publishing: stars.Publishing
     labels: Mapping[str, str]  # of transitions and plaques
     sanctions: tuple[stars.Sanction, ...]
+    incentives: object  # as it is written: people carry it out
 
     def indicator(self, id_: str) -> Indicator | None:
         return next((indicator for indicator in self.indicators if indicator.id == id_), None)

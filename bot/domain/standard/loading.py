@@ -77,6 +77,7 @@ def load_standard(document: Mapping[str, object]) -> Standard:
         sanctions=tuple(stars.read_sanction(row, highest=highest) for row in rows("sanctions"))
         if "sanctions" in whole
         else (),
+        incentives=document.get("incentives"),
     )
     _check_sums(meta, standard, faults)
     for indicator, row in zip(indicators, indicator_rows, strict=True):

@@ -106,3 +106,11 @@ def read(record: type[R], table: TomlTable, **known: object) -> R:
 def places(record: "type[DataclassInstance]") -> Places:
     """What the parameters of a record are called, by their names in the file."""
     return {one.metadata["key"] or one.name: one.metadata["words"] for one in fields(record) if one.metadata}
+
+
+def in_words(record: "DataclassInstance", name: str) -> str:
+    """The value of one field; empty where the standard is silent."""
+    (words,) = (one.metadata["words"] for one in fields(record) if one.name == name)
+    value = getattr(record, name)
+    said: Said = "" if value is None else words.say(value)
+    return said if isinstance(said, str) else "、".join(said)
