@@ -304,6 +304,7 @@ class Dialogue:
     def _goes_on(self, message: Message, work: Work, words: str, *, is_pieced: bool = False) -> Reply:
         """Some of its words, as a message that follows it."""
         heard = self.hear(Incoming(message.id, message.address, message.at, words), message.roster)
+        heard = heard._replace(sense=heard.sense.otherwise or heard.sense)  # it needs its scene
         part = replace(self._message(heard, message.sender), is_pieced=is_pieced)
         return figures.answered(part, heard.sense, work) or self._in_context(part, heard.sense, work)
 
