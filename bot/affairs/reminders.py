@@ -15,6 +15,13 @@ def mute(work: Work, by: Person, until: date, at: datetime) -> date:
     return last
 
 
+def mute_later(work: Work, by: Person, since: date, until: date) -> date:
+    """The same, from a day that is to come."""
+    last = min(until, since + LONGEST)
+    work.reminded.mute_later(by.account, since, last)
+    return last
+
+
 def unmute(work: Work, by: Person) -> bool:
     """Whether there was anything to take back."""
     return work.reminded.unmute(by.account)

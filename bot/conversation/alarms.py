@@ -100,9 +100,20 @@ def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Wor
     if kinds == [FORGET] or (kinds == [SET] and "moves" in alone.readings[0].slots):
         found = _of_those_named(message, alone.readings[0], said, work)
         return Understanding((found,)) if found else None
+    if its_own := _needed_no_more(message, alone, said, work):
+        return Understanding((reading(Intent.NOTIFY, what=FORGET, **{WHICH: its_own}),))
     if alarms.only_drops(said.words) and replies.lists_own_reminders(shown_before_the_notice(message, work)):
         return to_be_dropped(message, said, work)
     return None
+
+
+def _needed_no_more(message: Message, alone: Understanding, said: Said, work: Work) -> list[str]:
+    """明天不用提醒了, of who has set one for that day."""
+    if [one.intent for one in alone.readings] != [Intent.MUTE] or not alarms.needs_none_that_day(said):
+        return []
+    day = said.glance(Tense.FUTURE)
+    his = own_reminders.standing(work, message.sender)
+    return [one.key for one in his if one.not_before.astimezone(message.at.tzinfo).date() == day]
 
 
 def _why_none_came(message: Message, work: Work) -> str:

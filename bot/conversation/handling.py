@@ -29,6 +29,7 @@ from bot.conversation.errands import with_a_stand_in
 from bot.conversation.for_others import shown_first
 from bot.conversation.hearing import MustWrite
 from bot.conversation.in_full import point_by_point, sentence_by_sentence
+from bot.conversation.in_its_time import in_its_time
 from bot.conversation.its_account import with_its_account
 from bot.conversation.joining import joined
 from bot.conversation.leave_given_back import for_another_day
@@ -165,7 +166,7 @@ def _or_the_nearest(message: Message, understanding: Understanding, work: Work, 
 
 
 def _one_matter(message: Message, understanding: Understanding, work: Work, *, may_write: bool) -> Reply:
-    understanding = in_scene(message, understanding, work, message.reader)
+    understanding = in_its_time(message, in_scene(message, understanding, work, message.reader), work)
     understanding = last_year.where_it_is_meant(message, understanding, work)
     understanding = in_doubt.offered(
         message, understanding, message.routes.get((*understanding.readings, message.reading)[0])

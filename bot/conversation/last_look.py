@@ -18,6 +18,7 @@ from bot.language.choice.undecided import Decided, how_far
 from bot.language.context import among_many, plain_deed, plain_word
 from bot.language.context.accounted_for import is_accounted_for
 from bot.language.context.daily_work import may_be_of_his_work, withdraws_a_paper
+from bot.language.context.his_pause import from_its_first_day
 from bot.language.context.in_one_run import is_easily_mistaken
 from bot.language.context.known_words import is_in_known_words
 from bot.language.context.new_bounds import day_he_can_come
@@ -217,6 +218,9 @@ def as_it_is_meant(message: Message) -> Message:
     if message.intent is Intent.REVOKE and message.alone and "date" not in message.slots:
         day = day_he_can_come(message.reader.marked(message.text, message.sender, message.at))
         return replace(message, slots={**message.slots, "date": str(day)}) if day else message
+    if message.intent is Intent.MUTE and not message.answers:
+        said = message.reader.marked(message.text, message.sender, message.at)
+        return replace(message, slots=from_its_first_day(said, message.reading).slots)
     if message.intent is Intent.LOG_TALK and message.alone:
         said = message.reader.marked(message.text, message.sender, message.at)
         return replace(message, slots=as_it_was_held(said, message.reading).slots)

@@ -11,7 +11,7 @@ from sqlalchemy import bindparam, delete, func, select
 from bot.store.coding import reply_from_json
 from bot.store.dialects import insert_once, put
 from bot.store.prepared import Prepared
-from bot.store.reminder_tables import mutes, reminded, ticks
+from bot.store.reminder_tables import later_mutes, mutes, reminded, ticks
 from bot.store.tables import promises
 
 if TYPE_CHECKING:
@@ -21,6 +21,7 @@ _PLANNER = "reminders"
 _note = insert_once(reminded, ("key", "kind", "account", "due_at", "why", "outcome", "promise", "noted_at"))
 _tick = put(ticks, "name", ("at",))
 _ticked = Prepared(select(ticks.c.at).where(ticks.c.name == bindparam("n")))
+_mute_later = put(later_mutes, "account", ("since", "until"))
 _mute = put(mutes, "account", ("until", "asked_at"))
 
 
@@ -114,20 +115,40 @@ class Reminded:
     # ------------------------------------------------------------------ being left alone
 
     def mute(self, account: str, until: date) -> None:
+        """From now on, in the place of a pause that has begun."""
+        begun = (later_mutes.c.account == account, later_mutes.c.since <= self._work.today)
+        self._work.connection.execute(delete(later_mutes).where(*begun))
         _mute(self._work.connection, account=account, until=until, asked_at=self._work.at)
         self._work.audit.note("muted", f"member:{account}", None, until)
 
+    def mute_later(self, account: str, since: date, until: date) -> None:
+        """In the place of one that has not begun; one that has, goes on."""
+        before = self.later_pause(account)
+        if before is not None and before[0] <= self._work.today:
+            self.mute(account, before[1])
+        _mute_later(self._work.connection, account=account, since=since, until=until)
+        self._work.audit.note("muted", f"member:{account}", None, f"{since}/{until}")
+
+    def later_pause(self, account: str) -> tuple[date, date] | None:
+        """The one that he has asked for ahead, unless it is over."""
+        his = select(later_mutes).where(
+            later_mutes.c.account == account, later_mutes.c.until >= self._work.today
+        )
+        found = self._work.connection.execute(his).first()
+        return (found.since, found.until) if found else None
+
     def unmute(self, account: str) -> bool:
-        done = self._work.connection.execute(delete(mutes).where(mutes.c.account == account)).rowcount == 1
+        each = (delete(one).where(one.c.account == account) for one in (mutes, later_mutes))
+        done = sum(self._work.connection.execute(one).rowcount for one in each) > 0
         if done:
             self._work.audit.note("unmuted", f"member:{account}")
         return done
 
     def muted(self, day: date) -> set[str]:
         """The accounts that want no reminder on a day."""
-        return set(
-            self._work.connection.execute(select(mutes.c.account).where(mutes.c.until >= day)).scalars()
-        )
+        later = select(later_mutes.c.account).where(later_mutes.c.since <= day, later_mutes.c.until >= day)
+        both = select(mutes.c.account).where(mutes.c.until >= day).union(later)
+        return set(self._work.connection.execute(both).scalars())
 
     # ------------------------------------------------------------------ telling
 

@@ -35,3 +35,12 @@ mutes = Table(
     Column("until", Date, nullable=False),  # the last quiet day
     Column("asked_at", Moment, nullable=False),
 )
+
+
+later_mutes = Table(
+    "later_mutes",
+    metadata,
+    Column("account", String(64), primary_key=True),
+    Column("since", Date, nullable=False),  # the first quiet day
+    Column("until", Date, nullable=False),
+)

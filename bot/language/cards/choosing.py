@@ -88,6 +88,8 @@ def chosen(words: str, waiting: Waiting) -> int | None:
         return pointed_at
     if _A_PROBLEM.fullmatch(bare) and any(_A_PROBLEM.match(label) for label in labels):  # 12号 is not 2号
         return next((at for at, label in enumerate(labels) if label.startswith(bare)), None)
+    if _TWO_TIMES.fullmatch(bare) and bare not in labels:
+        return None
     denied = _NOT_THAT.search(bare)
     if denied is not None and bare not in labels:
         wrong, right = chosen(denied[1], waiting), chosen(bare.replace(denied[0], "").strip(", "), waiting)
@@ -130,6 +132,8 @@ def _pointed_at(words: str, labels: Sequence[str]) -> int | None:
 
 
 _A_PROBLEM = phrase("[0-9]{1,4}号")
+_TWO_TIMES = phrase("(?:今天|[这本]周|这个月)[和跟加到、]上?(?:[明后]天|下周|下个月)")
+"""This is more than the button 这周."""
 _HUMS = phrase("^(?:[嗯恩哦噢呃额哎]|那个?(?=[第选就\\d])|我?[要选](?=第))+")
 _CLAUSES = phrase("[,。;!~ ]+")
 _TURNED_DOWN = phrase("[不没莫别]|还差")

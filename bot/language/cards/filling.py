@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterable, Mapping
-from datetime import date
+from datetime import date, timedelta
 
 from bot.language.cards import new_names
 from bot.language.cards.card_matters import who_is_to_lecture
@@ -308,7 +308,9 @@ def _document(said: Said, _: Slots) -> Values:
     return next(({"document": one.slots["document"]} for one in desk.documents(said)), {})
 
 
-def _silence(said: Said, _: Slots) -> Values:
+def _silence(said: Said, pause: Slots) -> Values:
+    if "from" in pause and (length := said.length()) and length.days and not said.names_a_day():
+        return {"until": str(date.fromisoformat(pause["from"]) + timedelta(days=length.days - 1))}
     return dict(desk.silence(said)[0].slots)
 
 

@@ -320,3 +320,12 @@ def when_it_is_time(said: Said) -> str:
     return (
         said.marks.plain(f"{found['when']}提醒我{found['what'].replace(found['when'], '')}") if found else ""
     )
+
+
+_NEEDS_NONE = phrase(
+    f"(?:算了，?|那)?{DAY}(?:{PART}|{TIME}|的|那个|就)*不(?:用|必|需要)再?(?:提醒|叫)我?了。?"
+)
+
+
+def needs_none_that_day(said: Said) -> bool:
+    return _NEEDS_NONE.fullmatch(said.text) is not None

@@ -4,7 +4,8 @@ Which way it does is not worked out: nothing is written without a card.
 """
 
 from bot.language.intents import Intent, Reading
-from bot.language.marking.marks import NAME
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY, NAME, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -41,10 +42,20 @@ def is_qualified(said: Said, deed: Intent) -> bool:
         return said.has(_NOT_WITH_HIM)
     if deed is Intent.LEAVE and said.has(_ONLY_GOES_WITH_HIM):
         return True
+    if deed is Intent.SUBMIT_ITEM and _leaves_something_for_later(said):
+        return True
     words = _OF_ITS_CLAUSE.get(deed)
     return words is not None and len(said.words) <= LONGEST and not said.has(_SEVERAL) and said.has(words)
 
 
+def _leaves_something_for_later(said: Said) -> bool:
+    """1号整改完成了，明天补签"""
+    later = _OPENS_WITH_A_TIME.search(said.text)
+    when = said.part(later[1]).aside().span(Tense.PAST) if later else None
+    return when is not None and when["from"] > str(said.today)
+
+
+_OPENS_WITH_A_TIME = phrase(f"[，。； ]({DAY}|{PERIOD})(?!起|开始|[^，。]*(?:验收|[来复检]查|来看))")
 _TELLS_ITS_MEASURES = phrase("[，：。 ]|措施[是为]|打算|准备|计划|正在|整改中|[在先]改|开始")
 _TELLS_THAT_HE_CAME = phrase("[了已过的补我]|签|到|打卡")
 

@@ -11,10 +11,20 @@ _HE_SAT_IN = phrase(
     f"{_WHEN}(?:(?P<by>{NAME}){_TALKED_WITH}，我(?:也?(?:参加|在场|陪同)了?|[做作]的?记录)|我?陪同?(?P<with>{NAME}){_TALKED_WITH}"
     f"|我?受(?P<for>{NAME})的?委托，?{_TALKED_WITH})。?"
 )
+_HELD_IT_TOGETHER = phrase(
+    f"{_WHEN}(?:我{_WHEN}[和跟与同](?P<behind>{NAME}(?:、{NAME})*)|(?P<before>{NAME})[和跟与]我)"
+    f"(?:{_WHEN}(?:一[起块]儿?|共同){_WHEN}[跟和与找同]|{_WHEN}找|(?:{DAY}|{PART})+[跟和与同])(?:{NAME}[、和]?)+谈"
+)
+"""我和赵磊昨天找张明谈了话"""
 
 
 def as_it_was_held(said: Said, talk: Reading) -> Reading:
     """Who held it, or had it held, was not talked to."""
+    if (both := _HELD_IT_TOGETHER.match(said.text)) and len(list(said.values(DAY))) < 2:
+        beside_him = {one.name for one in said.part(both["behind"] or both["before"]).known()}
+        names = [one.name for one in said.part(both[0]).known() if one.name not in beside_him]
+        slots = {name: one for name, one in talk.slots.items() if name != "by"}
+        return Reading(talk.intent, {**slots, "names": names, SHOWN_FIRST: True}) if names else talk
     found = (
         _HE_SAT_IN.fullmatch(said.text) if talk.intent is Intent.LOG_TALK and "by" not in talk.slots else None
     )

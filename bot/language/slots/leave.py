@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from itertools import pairwise
 
 from bot.domain.activity import Event, Reason
-from bot.language.intents import Choice, Intent, Reading
+from bot.language.intents import Asked, Choice, Intent, Reading
 from bot.language.marking import away
 from bot.language.marking.days import Tense, nearest_weekday
 from bot.language.marking.events import EventSaid
@@ -200,9 +200,14 @@ def without_what_he_does_elsewhere(said: Said) -> Said:
     return said.part(said.text.replace(found[1], said.marks.plain(found[1]))) if found and is_why else said
 
 
+_THEN_TOO = phrase(f"^([^，。]*({EVENT})我?请个?假[^。]*，)({DAY}|{PERIOD})的?(?:也是|也?一样)。?$")
+"""明天学习请假，下周也是"""
+
+
 def read_leaves(said: Said) -> list[Reading]:
     """One reading for each day, and for each event, that is not in one stretch."""
     said = without_messengers(_without_what_is_attended(_without_one_that_is_over(without_a_stand_in(said))))
+    said = said.part(_THEN_TOO.sub(r"\1\3\2也请假", said.text))
     if ask_which_of_them(said):
         return [leave(said)]
     people = [one for request in each_ones_leave(said) or each_request(said) for one in each_person(request)]
@@ -264,6 +269,7 @@ _TAKES_A_CHILD_THERE = phrase(
 )
 _IS_SEEN_TO = phrase(
     f"[，。； ](?:(?:{DAY}|{PERIOD}|{EVENT}|[的我就都能再]|以后|之后)*(?:正常|照常)(?:参加|上班|[来去到]|{EVENT})*[的啊哈]?"
+    f"|(?:{DAY}|{PERIOD}|下次)我?(?:再|一定|肯定)?(?:参加|[来到])"
     "|[^，。； ]{0,4}(?:(?:案子|案件|工作)[我都也]*已经?(?:交接好?|安排好)|庭已经?[调换]开)了?)(?=$|[，。； ])"
 )
 """下周正常上班, 案子已交接: said to set minds at rest, and no reason."""
@@ -322,18 +328,16 @@ def leave(said: Said) -> Reading:
             )
         said.ask(_from_when(), _next_session(said, event), lacks="date" if event is not None else "")
     if (first := slots.get("from")) and "to" not in slots:
-        said.ask(
-            f"从{first.month}月{first.day}日起，{UNTIL_WHEN}",
-            _usual_ends(first),
-        )
+        said.questions.append(until_when(first))
     return asked
 
 
-def _usual_ends(first: date) -> list[Choice]:
-    return [
+def until_when(first: date) -> Asked:
+    usual_ends = tuple(
         Choice(f"先请{words}", {"from": str(first), "to": str(first + timedelta(days=days - 1))})
         for words, days in (("一天", 1), ("一周", 7), ("两周", 14), ("一个月", 30))
-    ]
+    )
+    return Asked(f"从{first.month}月{first.day}日起，{UNTIL_WHEN}", usual_ends)
 
 
 def _next_session(said: Said, event: EventSaid | None) -> list[Choice]:

@@ -51,6 +51,7 @@ _BESIDE_IT = phrase(
 _FIRST = phrase(rf"^[，。 ]*(?P<who>{NAME})(?:同志)?(?P<pause>[，：！ ]*)")
 _TITLE = phrase("(?:书记|支书|委员|组长)$")
 _AS_HE_IS_CALLED = phrase("[^，。 ]{1,3}(?:[哥姐叔姨]|老师|书记|庭长|主任) ")
+_AS_AN_ELDER = phrase("[^，。 ]{1,3}[哥姐叔姨](?![让叫托说])")
 _OTHERS = "们组庭科室院支这同"
 _MYSELF = rf"(?<![帮给跟让替向和诉知陪找叫对托喊])(?:我|俺|本人)(?![{_OTHERS}]|(?:来|也|就|先)?(?:帮|替|代|给|刚知))"
 _MET = "和跟向找陪经给接送见问同与帮替代"
@@ -101,6 +102,10 @@ _IT_IS_MINE = phrase(
 _IT_IS_HERS = phrase(f"(?:假的(?:人|同志)?|不是我要?请假[，。 ]*而?)是(?P<who>{NAME})")
 
 
+_AND_SO_IS_HE = phrase(f"[^{NAME[1:-1]}]*[，。 ]{NAME}(?:同志)?也[^假]*$")
+"""明天请假，祁佳也要开庭: she as well as the speaker."""
+
+
 def who_is_away(said: Said) -> str | None:
     """The mark of the person on whose behalf leave is asked; None for the speaker: whoever is named last before it."""
     if said.has(_IT_IS_MINE) or (is_for_himself(said) and not said.has(_ON_BEHALF)):
@@ -119,6 +124,8 @@ def who_is_away(said: Said) -> str | None:
     before = [found for found in subjects if found.start() < at]
     if before:
         return before[-1]["who"]
+    if _AND_SO_IS_HE.match(said.text, at):
+        return None
     return None if any(found["me"] for found in subjects) else next((one["who"] for one in subjects), None)
 
 
@@ -210,7 +217,10 @@ def ask_if_addressed(said: Said, mark: str) -> bool:
     writes_to_him = (
         "：" in first["pause"] and person is not None and bool(person.offices) and not said.speaker.offices
     )
-    calls_him = first["pause"] and _AS_HE_IS_CALLED.match(said.source)
+    holds_an_office = person is not None and person.offices
+    calls_him = (first["pause"] and _AS_HE_IS_CALLED.match(said.source)) or (
+        holds_an_office and _AS_AN_ELDER.match(said.source)
+    )
     if not ("，" in first["pause"] or _TITLE.search(words) or writes_to_him or calls_him):
         return False
     if person is None or person.account == said.speaker.account or _is_he(said, first.end()):
