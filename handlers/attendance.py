@@ -16,11 +16,12 @@ from bot.domain.people import Person
 from bot.domain.refusal import NothingToCheckIn
 from bot.language.intents import Choice, Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.store.work import Work
 
 routes = Router()
 
-SOON, LATELY = timedelta(days=14), timedelta(days=3)
+SOON, LATELY, HALF_A_YEAR = timedelta(days=14), timedelta(days=7), timedelta(days=183)
 HOURS_AWAY = timedelta(hours=3)
 
 
@@ -47,13 +48,17 @@ def check_in(message: Message, work: Work) -> Reply | Proposal | Question:
             return _of_that_day(on)
     if _is_not_of_the_committee(message, work):
         return Reply("支委会只记支委的到会，没有签到。列席不用签到，支部登记这次会时说一声就行。")
-    if (later := _planned_for_later(message, work)) is not None:
+    held = _held_just_now(message, work)
+    if (
+        not (held and _is_of_an_earlier_one(message))
+        and (later := _planned_for_later(message, work)) is not None
+    ):
         return Reply(
             f"今天没有{EVENT_NAMES[later.event]}，没有签到。已安排的是{wording.what_and_when(later)}，到时说“签到”就行。"
         )
     if (called_off := _called_off(message, work)) is not None:
         return Reply(f"{wording.what_and_when(called_off)}已经取消，没有签到。确实开了的话，请支部登记。")
-    if (held := _held_just_now(message, work)) is not None:
+    if held is not None:
         return _that_one_or_another(held, day_of(message) or message.today, message.today)
     arrival = attendance.check_in(
         work, message.house, message.sender, message.at, event=event_of(message), on=day_of(message), now=now
@@ -119,11 +124,14 @@ def _held_just_now(message: Message, work: Work) -> Activity | None:
     if event in (None, Event.FRIDAY_STUDY) or (day_of(message) and (on == message.today or message.answers)):
         return None
     last = min(on + LATELY, message.today)
-    held = [
-        one for one in work.records.find(by.branch, on - LATELY, last, event=event) if is_for(work, one, by)
-    ]
+    first = on - (HALF_A_YEAR if _is_of_an_earlier_one(message) else LATELY)
+    held = [one for one in work.records.find(by.branch, first, last, event=event) if is_for(work, one, by)]
     nearest = min(held, key=lambda one: abs(one.held_on - on), default=None)
     return nearest if nearest is not None and nearest.held_on != on else None
+
+
+def _is_of_an_earlier_one(message: Message) -> bool:
+    return "date" not in message.slots and message.says(DeedCue.OF_AN_EARLIER_SESSION)
 
 
 def _that_one_or_another(held: Activity, said: date, today: date) -> Question:

@@ -120,10 +120,14 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
 def _are_those_who_came(message: Message, meeting: Activity) -> bool:
     """支委会4人，王芳请假, of five: with those who were away the number is the roster's."""
     is_as_first_said = not message.confirmed and SAID not in message.slots
-    if not is_as_first_said or "present" in message.slots or message.particulars.says_how_many_were_due:
+    tells_who_came = "present" in message.slots and not (
+        message.answers and message.says(DeedCue.A_BARE_COUNT_FIRST)
+    )
+    if not is_as_first_said or tells_who_came or message.particulars.says_how_many_were_due:
         return False
-    away = away_of(message, meeting.branch, meeting.held_on).accounts
-    return bool(meeting.due and away) and (meeting.due or 0) + len(away) == len(_due(message, meeting))
+    unnamed = sum(one for one in map(message.slots.get, ("leave", "absent")) if isinstance(one, int))
+    away = len(away_of(message, meeting.branch, meeting.held_on).accounts) + unnamed
+    return bool(meeting.due and away) and (meeting.due or 0) + away == len(_due(message, meeting))
 
 
 def _his_groups(message: Message, work: Work) -> Slots:

@@ -77,9 +77,10 @@ def forget_reminder(message: Message, work: Work) -> Reply | Proposal:
     if day is None and WHICH not in message.slots and not message.says(Cue.ALL_OF_THEM):
         meant = [max(meant, key=lambda one: one.id)]
     if not message.confirmed:
-        return Proposal(
-            "取消提醒", tuple(_fact(message, one) for one in meant), message.slots, correctable=False
-        )
+        is_another = day is not None and all(_moment(message, one).date() != day for one in meant)
+        remark = f"{wording.day(day)}您没有定提醒。不是上面的，请取消。" if day and is_another else ""
+        facts = tuple(_fact(message, one) for one in meant)
+        return Proposal("取消提醒", facts, message.slots, remark, correctable=False)
     for one in meant:
         own_reminders.drop(work, one)
     return Reply(f"已取消{len(meant)}个提醒。", done="已取消")

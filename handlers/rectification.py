@@ -8,6 +8,7 @@ from bot import wording
 from bot.affairs import problems, rectification
 from bot.chat import Reply
 from bot.conversation import which_problem
+from bot.conversation.problem_named import by_words, open_ones
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.case import Action, Case, Stage
@@ -15,6 +16,7 @@ from bot.domain.people import Person
 from bot.domain.refusal import NotFound
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.text.likeness import share_in
 from bot.store.work import Work
 
@@ -44,10 +46,26 @@ def acknowledge(message: Message, work: Work) -> Reply | Question:
 def _to_sign(message: Message, work: Work) -> list[Case] | Question:
     """The one that was named; 签收 without a number is said of the list as it came."""
     unsigned = [case for case in work.cases.of_branch(message.sender.branch) if _issued(case)]
+    if not message.answers and message.says(DeedCue.SIGNS_FOR_ONE_MATTER):
+        named = by_words(message.said, open_ones(message, work))
+        his = [case for case in named if case in unsigned]
+        return (
+            his
+            if his or not unsigned
+            else which_problem.offer(message, work, unsigned, _which_to_sign(unsigned))
+        )
     if not unsigned or "item" not in message.slots:
         return unsigned
     meant = which_problem.meant(message, work, _issued, "待签收的问题")
     return meant if isinstance(meant, Question) else [meant.case]
+
+
+def _which_to_sign(unsigned: list[Case]) -> str:
+    return (
+        "请问签收哪一条？"
+        if unsigned[1:]
+        else f"待签收的只有{problems.label(unsigned[0].item)}，是这一条吗？"
+    )
 
 
 def _issued(case: Case) -> bool:

@@ -11,7 +11,7 @@ from bot.conversation.completing import LATELY
 from bot.conversation.in_a_group import last_was_done_elsewhere
 from bot.conversation.more_than_meant import (
     another_step,
-    is_of_another_time,
+    is_of_another_one,
     not_restored,
     of_that_time,
     to_be_shown,
@@ -86,8 +86,8 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     other = withdrawing.leave_meant(message, work, on) if entry is None or entry.leave is not None else None
     if other is not None:
         return other
-    if entry is not None and not message.confirmed and is_of_another_time(message, entry):
-        return Reply(f"什么也没有撤销：您最近登记的是{in_detail(entry, work)}，不是那个时间的。")
+    if entry is not None and not message.confirmed and is_of_another_one(message, entry):
+        return Reply(f"什么也没有撤销：您最近登记的是{in_detail(entry, work)}，不是您说的那一条。")
     if entry is not None and (some := of_that_time(message, entry)) != entry:
         records.undo(work, message.sender, some)
         months = wording.listed(f"{one.month.month}月" for one in some.books if isinstance(one, Dues))
@@ -266,7 +266,7 @@ def _of_other_people(message: Message, entry: OwnRecord) -> Reply | Proposal | N
     whose |= {
         one.name
         for one in members
-        for his in (entry.mark, entry.leave, *entry.trainings, *pledges)
+        for his in (entry.mark, entry.study, entry.leave, *entry.trainings, *pledges)
         if his and his.account == one.account
     }
     if whose == {message.sender.name}:  # 撤了吧，张华说必须参加: he names no record of another

@@ -1,7 +1,7 @@
 """换届: how long the branch committee's term runs, elections, extensions and vacancies [members 7]."""
 
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import terms
@@ -14,6 +14,8 @@ from bot.domain.refusal import NotAllowed, NotFound
 from bot.domain.term import Term, ends_on
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.deed_cues import DeedCue
 from bot.store.work import Work
 
 routes = Router()
@@ -25,8 +27,8 @@ def term(message: Message, work: Work) -> Reply:
     if wanted == "all":
         if not message.sender.roles & permissions.OVERSEEING:
             raise NotAllowed("机关党委")
-        if message.says(Cue.TERM_ENDS_SOON):
-            return Reply(_ending_soon(message, work))
+        if (then := _time_asked_of(message)) is not None:
+            return Reply(_ending(message, work, *then))
         return Reply("\n".join(_line(branch, message, work) for branch in message.roster.branches))
     if not permissions.may_read_total(message.sender, wanted, message.today):
         raise NotAllowed("机关党委")
@@ -95,13 +97,31 @@ def _line(branch: Branch, message: Message, work: Work) -> str:
     )
 
 
-def _ending_soon(message: Message, work: Work) -> str:
-    """By the end of next year, the soonest first."""
-    most, year = message.house.standard.terms.extension_max_days, message.today.year + 1
+def _time_asked_of(message: Message) -> tuple[date, date, str] | None:
+    """When the terms are to end, and that in words. Soon is by the end of next year; what is overdue is always told."""
+    today = message.today
+    if message.says(DeedCue.TERM_IS_OVER):
+        return today, today - timedelta(days=1), "任期已满、还没有换届"
+    span = message.reader.marked(message.said, message.sender, message.at).span(Tense.FUTURE)
+    if span is not None and span["to"] > str(today):
+        first, last = date.fromisoformat(span["from"]), date.fromisoformat(span["to"])
+        if today < first < last:
+            return first, last, f"任期已满或在{wording.full_day(first)}至{wording.full_day(last)}届满"
+        return today, last, f"任期已满或在{wording.full_day(last)}前届满"
+    soon = date(today.year + 1, 12, 31)
+    return (today, soon, f"任期已满或在{soon.year}年底前届满") if message.says(Cue.TERM_ENDS_SOON) else None
+
+
+def _ending(message: Message, work: Work, first: date, last: date, then: str) -> str:
+    """The soonest first."""
+    most = message.house.standard.terms.extension_max_days
     known = {one: terms.terms_of(work, message.house, one, message.today) for one in message.roster.branches}
     ends = {one: ends_on(each[-1], most) for one, each in known.items() if each}
-    soon = sorted((one for one in ends if ends[one].year <= year), key=ends.__getitem__)
-    head = f"任期已满或在{year}年底前届满的支部{len(soon)}个{'：' if soon else '。'}"
+    soon = sorted(
+        (one for one, end in ends.items() if end < message.today or first <= end <= last),
+        key=ends.__getitem__,
+    )
+    head = f"{then}的支部{len(soon)}个{'：' if soon else '。'}"
     return "\n".join(
         [head, *(_line(one, message, work) for one in (*soon, *(one for one in known if not known[one])))]
     )

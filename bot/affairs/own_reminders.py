@@ -3,8 +3,11 @@
 from datetime import datetime, timedelta
 from zlib import crc32
 
+from bot import wording
 from bot.chat import Reply
+from bot.domain.activity import Activity
 from bot.domain.people import Person
+from bot.ground.clock import ZONE
 from bot.store.promises import Promise
 from bot.store.work import Work
 
@@ -37,3 +40,29 @@ def drop(work: Work, reminder: Promise) -> None:
 
 def words_of(reminder: Promise) -> str:
     return reminder.reply.text.removeprefix(HEAD).rstrip("。")
+
+
+def follow(work: Work, before: Activity, now: Activity | None) -> None:
+    """Those that were counted from a meeting go where it goes, and end where it is called off."""
+    was = wording.what_and_when(before)
+    if now is not None and wording.what_and_when(now) == was:
+        return
+    for person in work.people.roster().members(before.branch, work.today):
+        for one in (one for one in standing(work, person) if words_of(one) == was):
+            drop(work, one)
+            if now is not None:
+                set_for(
+                    work,
+                    person,
+                    max(_as_far_from(now, before, one.not_before), work.at),
+                    wording.what_and_when(now),
+                )
+
+
+def _as_far_from(now: Activity, before: Activity, moment: datetime) -> datetime:
+    """One of the day before keeps its hour."""
+    moment = moment.astimezone(ZONE)
+    if moment.date() < before.held_on or not (before.starts_at and now.starts_at):
+        return moment + (now.held_on - before.held_on)
+    began, begins = (datetime.fromisoformat(f"{one.held_on}T{one.starts_at}") for one in (before, now))
+    return moment + (begins - began)

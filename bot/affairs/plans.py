@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 
 from bot import wording
+from bot.affairs import own_reminders
 from bot.affairs.house import House
 from bot.affairs.meetings import (
     excused_from,
@@ -92,6 +93,7 @@ def move(
     if moved.held_on != before.held_on:
         _in_place_of_its_twin(work, moved)
         as_of_its_day(work, moved)
+    own_reminders.follow(work, before, moved)
     return moved
 
 
@@ -157,6 +159,7 @@ def cancel(work: Work, by: Person, meeting: Activity, at: datetime) -> Activity:
         work.records.change(replace(known, state=State.REVOKED), reason="取消")
     if known.event is Event.FRIDAY_STUDY:
         work.records.add(_called_off(known))
+    own_reminders.follow(work, known, None)
     return known
 
 
@@ -165,6 +168,8 @@ def move_back(work: Work, moved: Activity) -> None:
     back = work.records.get(moved.id) if moved.state is State.PLANNED else None
     if back is not None and back.state is State.PLANNED and back.held_on != moved.held_on:
         as_of_its_day(work, back)
+    if back is not None and back.state is State.PLANNED:
+        own_reminders.follow(work, moved, back)
     if moved.event is not Event.FRIDAY_STUDY or moved.state is not State.PLANNED:
         return
     around = moved.held_on - COMING, moved.held_on + COMING

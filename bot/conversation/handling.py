@@ -19,6 +19,7 @@ from bot.conversation import (
     whom,
 )
 from bot.conversation.alarms import each_reminder
+from bot.conversation.at_odds import at_odds
 from bot.conversation.chasing import by_his_name
 from bot.conversation.decider_urged import to_verify_it
 from bot.conversation.down_the_list import of_the_listed
@@ -74,6 +75,8 @@ def own_matter(
     message: Message, understanding: Understanding, work: Work, *, may_write: bool = True
 ) -> Reply:
     """What is said for its own sake: asked about where something is missing, else given to its handlers."""
+    if contradiction := at_odds(message, understanding, work):
+        return Reply(contradiction, aside=wording.IN_PRIVATE)
     as_said = message
     with_words = () if understanding.turned else step_with_its_words(message, understanding, work)
     if understanding.stands and message.says(ProblemCue.PLEADS_FOR_TIME) and not understanding.turned:

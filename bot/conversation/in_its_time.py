@@ -1,7 +1,7 @@
 """A deed that is told of a month is of a session in that month, and never of the nearest one [decision 177]."""
 
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import leave, leave_requests, plans, study
@@ -14,7 +14,14 @@ from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Event, State
 from bot.domain.people import Person
-from bot.language.context.time_named import TimeNamed, away_from, only_his_reason_has_a_day, time_named
+from bot.language.context.time_named import (
+    TimeNamed,
+    away_from,
+    has_the_day_of_something_else,
+    is_of_the_week_to_come,
+    only_his_reason_has_a_day,
+    time_named,
+)
 from bot.language.intents import NONE_OF_THESE, Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said, reading
@@ -24,7 +31,7 @@ from bot.store.work import Work
 MOST_OFFERED = 5
 _REPORTS = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY, Intent.LOG_MEETING})
 _OF_A_LEAVE = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.REVOKE})
-_OF_A_DAY = _REPORTS | _OF_A_LEAVE | {Intent.LEAVE, Intent.MAKE_UP, Intent.CANCEL_MEETING}
+_OF_A_DAY = _REPORTS | _OF_A_LEAVE | {Intent.LEAVE, Intent.MAKE_UP, Intent.CANCEL_MEETING, Intent.LOG_TALK}
 
 
 def in_its_time(message: Message, found: Understanding, work: Work) -> Understanding:
@@ -32,6 +39,12 @@ def in_its_time(message: Message, found: Understanding, work: Work) -> Understan
     if len(found.readings) != 1 or not _is_open(message, found):
         return found
     (deed,), said = found.readings, message.reader.marked(message.text, message.sender, message.at)
+    if "from" in deed.slots:
+        return _of_a_stretch_that_is_over(deed, said) or found
+    if (on := _day_of(deed)) and on < message.today and has_the_day_of_something_else(said, deed.intent):
+        return _which(
+            deed, [on, message.today], f"请问是哪一天{'谈' if deed.intent is Intent.LOG_TALK else '学'}的？"
+        )
     if deed.intent is Intent.LEAVE and (asked := _of_other_days(message, deed, said, work)):
         return asked
     time = time_named(said, deed.intent)
@@ -52,7 +65,18 @@ def _is_open(message: Message, found: Understanding) -> bool:
     if deed.intent not in _OF_A_DAY or message.tap is not None or message.quoted:
         return False
     is_in_doubt = asked is not None and (bool(asked.name_into) or NONE_OF_THESE in asked.choices)
-    return not is_in_doubt and deed.slots.keys().isdisjoint(("from", INSTEAD, REPLACES))
+    return not is_in_doubt and deed.slots.keys().isdisjoint((INSTEAD, REPLACES))
+
+
+def _of_a_stretch_that_is_over(deed: Reading, said: Said) -> Understanding | None:
+    if (
+        deed.intent is not Intent.LEAVE
+        or deed.slots.get("to", "~") > str(said.today)
+        or not is_of_the_week_to_come(said)
+    ):
+        return None
+    ends = {end: date.fromisoformat(deed.slots[end]) + timedelta(weeks=1) for end in ("from", "to")}
+    return Understanding((shown_first(_on(deed, None, **ends)),))
 
 
 def _of_other_days(message: Message, deed: Reading, said: Said, work: Work) -> Understanding | None:

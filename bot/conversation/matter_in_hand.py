@@ -148,6 +148,7 @@ def _who_has_made_up(turn: Utterance, owing: Mapping[str, Sequence[Activity]]) -
     if me not in owing:
         return made_good.who_has(said, list(owing), turn.shown)
     names_another = any(one.name in owing and one.name != me for one in said.known())
+    names_another = names_another or any(one.slots.get("name", me) != me for one in turn.alone.readings)
     return [me] if made_good.is_done(said.words) and not names_another else []
 
 

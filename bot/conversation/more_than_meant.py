@@ -15,8 +15,9 @@ from bot.domain.ledger import Dues, Pledge, Service
 from bot.language.context import replies
 from bot.language.context.how_it_went import is_a_receipt, was_known_already
 from bot.language.context.known_words.undoing import is_of_a_leave, is_said_of_anything, says_more_than_undo
-from bot.language.context.of_another_record import months_to_revoke, time_to_revoke
+from bot.language.context.of_another_record import group_to_revoke, months_to_revoke, time_to_revoke
 from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
 from bot.language.marking.deed_cues import DeedCue
 from bot.language.text.normalise import clean
 from bot.store.entry import OwnRecord
@@ -101,14 +102,18 @@ def has_undone_since(message: Message, since: datetime, work: Work) -> bool:
     )
 
 
-def is_of_another_time(message: Message, entry: OwnRecord) -> bool:
+def is_of_another_one(message: Message, entry: OwnRecord) -> bool:
     """撤销11月的党费, where December's was recorded last. A day may also be the one on which he recorded it."""
     plan = entry.activity if entry.kind == "activity" else None
     if plan is not None and plan.held_on > message.today and message.says(Cue.THE_RECORD_BEFORE):
         return True
+    session, said = entry.activity, message.reader.marked(message.text, message.sender, message.at)
+    if session is not None and session.group and group_to_revoke(said) not in (None, session.group):
+        return True
     days = _days(entry)
-    said = message.reader.marked(message.text, message.sender, message.at)
-    span = time_to_revoke(said) if days else None
+    if session is not None and not said.names_a_day():
+        days += [session.held_on, *filter(None, [entry.mark.made_up_on if entry.mark else None])]
+    span = time_to_revoke(said, Tense.FUTURE if max(days) > message.today else Tense.PAST) if days else None
     if span is None:
         return False
     if span["from"] == span["to"]:

@@ -13,10 +13,12 @@ from bot.language.context import pointing
 from bot.language.context.pointing import may_be_problems
 from bot.language.context.replies import numbers_in, problems_in
 from bot.language.context.standing_apart import only_whether
+from bot.language.context.subject.parts import counts
 from bot.language.context.verdicts import Verdict, puts_something_off, reason, verdict
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.items import numbered
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.problem_cues import ProblemCue
@@ -122,7 +124,12 @@ def asked_about(message: Message, alone: Understanding, said: Said, work: Work) 
     may_be = first.intent in _MAY_RESEMBLE or (
         first == Reading(Intent.OTHER) and said.says(ProblemCue.WHO_IS_MEANT)
     )
-    if not asks or not may_be or not is_named:
+    if (
+        not asks
+        or not may_be
+        or not is_named
+        or (counts(said.words) and first.slots.get("what") and not numbered(said))
+    ):
         return None
     cases = open_ones(message, work)
     theirs = [case for case in cases if case.item.branch == branch]
@@ -198,7 +205,8 @@ def no_day(message: Message, alone: Understanding, said: Said, work: Work) -> Un
     last = problems.last_step(work, message.sender, message.at - REVOCABLE)
     if alone.readings[0].intent is Intent.REVOKE and last is not None and last.item.number == numbers[0]:
         return Understanding((shown_first(Reading(Intent.REVOKE)),))
-    if found.asked is None and first.intent in OF_ITEMS & WRITES and not said.asks:
+    is_no_deed = said.asks or said.says(DeedCue.TAKES_BACK_A_STEP)  # that voids no problem
+    if found.asked is None and first.intent in OF_ITEMS & WRITES and not is_no_deed:
         return Understanding((Reading(first.intent, {**first.slots, "item": item}),))
     return Understanding((Reading(Intent.QUERY_ITEMS, {"item": item}),))
 

@@ -16,7 +16,7 @@ from bot.conversation.same_branch import one_in_its_place
 from bot.conversation.scene import may_be_of_a_leave
 from bot.domain.refusal import LeaveKnown, Refusal
 from bot.language.cards import needed
-from bot.language.cards.choosing import offered
+from bot.language.cards.choosing import offered, wanted
 from bot.language.cards.drafting.orders import may_be_of_its_words
 from bot.language.cards.on_hold import asks_to_wait, is_over
 from bot.language.cards.plain_choice import is_a_plain_choice, may_not_mean_its_button
@@ -55,6 +55,8 @@ def what_comes_of_it(
         is_silent = is_polite(message.text) and not takes_leave
         still = Reply(waiting.keeps_waiting(pending, may_reword=may_be_of_its_words(message.text)))
         return NOTHING if is_silent else _where_it_waits(message, pending, still)
+    if settled.how is Settles.CONFIRM and "present" in wanted(pending.question) and _counts_nobody(settled):
+        return _where_it_waits(message, pending, Reply(waiting.keeps_waiting(pending)))
     if is_as_before(settled, pending):
         return _where_it_waits(message, pending, _as_it_stands(message, pending, work))
     work.pending.drop(pending.address)
@@ -181,3 +183,12 @@ def is_as_before(settled: Settled, pending: Pending) -> bool:
     if settled.asked is None or settled.readings != waits.readings:
         return False
     return settled.asked.text == waits.question or not any(choice.readings for choice in waits.choices)
+
+
+def _counts_nobody(settled: Settled) -> bool:
+    """好的, to the question who came, does not say that everybody did."""
+    return all(
+        one.intent is Intent.LOG_MEETING
+        and one.slots.keys().isdisjoint(("present", "due", "leave", "absent"))
+        for one in settled.readings
+    )

@@ -16,6 +16,7 @@ from bot.language.cards.no_answer_yet import MAY_BE_ROUNDABOUT, bare_answer, is_
 from bot.language.context import by_the_card, near_it
 from bot.language.context.his_pause import MAY_BE_OF_A_PAUSE, of_his_pause
 from bot.language.context.last_but_one import MAY_COUNT_BACK, counted_back
+from bot.language.context.place_on_the_list import BY_ITS_PLACE, with_its_name
 from bot.language.context.subject import catchwords
 from bot.language.intents import Intent
 from bot.language.marking.branches import OWN
@@ -35,10 +36,21 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
         _with_its_month,
         _with_its_labels,
         _with_its_branch,
+        _by_its_place,
         _with_its_day,
     ):
         heard = way(heard, listener, work)
     return heard
+
+
+def _as_if_said(words: str, heard: Heard, listener: Listener) -> Heard:
+    """Without any, it stays as it was heard."""
+    return listener.hear(replace(heard.incoming, text=words), heard.roster) if words else heard
+
+
+def _shown_last(heard: Heard, work: Work) -> str:
+    last = work.inbox.last_answer(str(heard.incoming.address), heard.incoming.at - FRESH)
+    return last[0].text if last is not None else ""
 
 
 def _for_no_rule(heard: Heard, _listener: Listener, work: Work) -> Heard:
@@ -64,18 +76,18 @@ def _as_an_answer(heard: Heard, listener: Listener, work: Work) -> Heard:
         return heard._replace(sense=Sense(heard.sense.understanding))  # it only sounds like a question
     said = listener.reader(heard.roster).marked(heard.text, heard.speaker, incoming.at)
     words = bare_answer(said, waits(question))
-    return listener.hear(replace(incoming, text=words), heard.roster) if words else heard
+    return _as_if_said(words, heard, listener)
 
 
 def _of_his_pause(heard: Heard, listener: Listener, work: Work) -> Heard:
     incoming = heard.incoming
     if heard.speaker is None or incoming.tap or incoming.quoted or not MAY_BE_OF_A_PAUSE.match(heard.text):
         return heard
-    last = work.inbox.last_answer(str(incoming.address), incoming.at - FRESH)
+    last = _shown_last(heard, work)
     said = listener.reader(heard.roster).marked(heard.text, heard.speaker, incoming.at)
     is_paused = heard.speaker.account in work.reminded.muted(said.today)
-    words = of_his_pause(said, last[0].text if last else "", is_paused=is_paused)
-    return listener.hear(replace(incoming, text=words), heard.roster) if words else heard
+    words = of_his_pause(said, last, is_paused=is_paused)
+    return _as_if_said(words, heard, listener)
 
 
 def _with_its_labels(heard: Heard, listener: Listener, work: Work) -> Heard:
@@ -89,7 +101,7 @@ def _with_its_labels(heard: Heard, listener: Listener, work: Work) -> Heard:
         return heard
     said = listener.reader(heard.roster).marked(heard.text, heard.speaker, incoming.at)
     words = by_the_card.with_its_labels(said, card.text)
-    return listener.hear(replace(incoming, text=words), heard.roster) if words else heard
+    return _as_if_said(words, heard, listener)
 
 
 def _with_its_month(heard: Heard, listener: Listener, work: Work) -> Heard:
@@ -99,9 +111,9 @@ def _with_its_month(heard: Heard, listener: Listener, work: Work) -> Heard:
     said = listener.reader(heard.roster).marked(heard.text, heard.speaker, incoming.at)
     if not near_it.leans_on_it(said):
         return heard
-    last = work.inbox.last_answer(str(incoming.address), incoming.at - FRESH)
-    words = near_it.spelt_out(said, last[0].text) if last is not None else ""
-    return listener.hear(replace(incoming, text=words), heard.roster) if words else heard
+    last = _shown_last(heard, work)
+    words = near_it.spelt_out(said, last) if last else ""
+    return _as_if_said(words, heard, listener)
 
 
 def _with_its_branch(heard: Heard, listener: Listener, work: Work) -> Heard:
@@ -109,10 +121,19 @@ def _with_its_branch(heard: Heard, listener: Listener, work: Work) -> Heard:
     incoming, by = heard.incoming, heard.speaker
     if by is None or not by.roles or not catchwords.may_be_some(heard.typed):
         return heard
-    last = work.inbox.last_answer(str(incoming.address), incoming.at - FRESH)
+    last = _shown_last(heard, work)
     said = listener.reader(heard.roster).marked(heard.typed, by, incoming.at)
-    words = catchwords.of_that_branch(said, last[0].text) if last is not None else ""
-    return listener.hear(replace(incoming, text=words), heard.roster) if words else heard
+    words = catchwords.of_that_branch(said, last) if last else ""
+    return _as_if_said(words, heard, listener)
+
+
+def _by_its_place(heard: Heard, listener: Listener, work: Work) -> Heard:
+    incoming, by = heard.incoming, heard.speaker
+    if by is None or not by.roles or incoming.tap or not BY_ITS_PLACE.match(heard.text):
+        return heard
+    last = _shown_last(heard, work)
+    words = with_its_name(heard.text, last) if last else ""
+    return _as_if_said(words, heard, listener)
 
 
 def _with_its_day(heard: Heard, listener: Listener, work: Work) -> Heard:
@@ -129,7 +150,7 @@ def _with_its_day(heard: Heard, listener: Listener, work: Work) -> Heard:
     if len(days) < counted.steps:
         return heard
     words = f"{counted.before}{wording.full_day(days[-counted.steps])}{counted.behind}"
-    return listener.hear(replace(incoming, text=words), heard.roster)
+    return _as_if_said(words, heard, listener)
 
 
 def _days_held(said: Said, event: Event, work: Work) -> list[date]:

@@ -18,7 +18,6 @@ from bot.conversation import (
     binding,
     called_off,
     faults_changed,
-    figures,
     gone_on,
     in_a_group,
     in_pieces,
@@ -39,6 +38,7 @@ from bot.conversation import (
     what_follows,
     while_asked,
     whom,
+    without_a_scene,
     worries,
 )
 from bot.conversation.as_typed import or_as_typed
@@ -143,7 +143,7 @@ class Dialogue:
             bound = binding.answered(message, work)
             if bound is not None:
                 return bound
-            if told := pages.answered(message, work) or figures.answered(message, heard.sense, work):
+            if told := pages.answered(message, work) or without_a_scene.answered(message, heard.sense, work):
                 return discreetly(message, told, work)
             before = in_pieces.so_far(message, work)
             is_plain = heard.sense.only_reads and not self._leans(heard, work)
@@ -306,7 +306,7 @@ class Dialogue:
         heard = self.hear(Incoming(message.id, message.address, message.at, words), message.roster)
         heard = heard._replace(sense=heard.sense.otherwise or heard.sense)  # it needs its scene
         part = replace(self._message(heard, message.sender), is_pieced=is_pieced)
-        return figures.answered(part, heard.sense, work) or self._in_context(part, heard.sense, work)
+        return without_a_scene.answered(part, heard.sense, work) or self._in_context(part, heard.sense, work)
 
     def _answer(
         self, message: Message, understanding: Understanding, pending: Pending | None, work: Work

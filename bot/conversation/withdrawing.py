@@ -173,4 +173,5 @@ def leave_meant(message: Message, work: Work, on: date | None) -> Reply | Propos
     (one,) = standing
     if message.says(Cue.CAN_COME):
         return Reply(f"{wording.day(on)}您没有请假，照常参加就行。")
-    return less_leave.whole(one, one.start)
+    remark = f"{wording.day(on)}您没有请假，能撤回的只有这一条。"
+    return replace(less_leave.whole(one, one.start), note=remark)

@@ -59,7 +59,8 @@ def may_void(person: Person, activity: Activity, today: date) -> bool:
 def require_logging(person: Person, activity: Activity, today: date) -> None:
     """Raises NotAllowed unless the person may record this meeting."""
     if not may_log(person, activity, today):
-        raise NotAllowed("支部书记、支委或本组党小组长")
+        is_of_all = Office.GROUP_LEADER in person.offices and activity.group is None
+        raise NotAllowed("支部书记或支委" if is_of_all else "支部书记、支委或本组党小组长")
 
 
 # ---------------------------------------------------------------------- scores and members' records

@@ -70,14 +70,16 @@ def others_concerned(said: Said, before: Reading, now: Reading) -> list[str]:
     )
 
 
-_TAKES_BACK = phrase("[^，。；？ ]*(?:撤|删|作废)[^，。；？ ]*")
+_TAKES_BACK = phrase(
+    "(?:^[^，。；？ ]*[记登报录填][错重]了[， ](?=[撤删作]))?[^，。；？ ]*(?:撤|删|作废)[^，。；？ ]*"
+)
 
 
-def time_to_revoke(said: Said) -> Slots | None:
+def time_to_revoke(said: Said, tense: Tense) -> Slots | None:
     """The one in the clause that takes back; a reason or a question may name any other."""
     clause = _TAKES_BACK.search(said.text)
     is_the_last = re.search("刚才|刚刚|上一条", said.words)
-    return said.aside().part(clause[0]).span(Tense.PAST) if clause and not is_the_last else None
+    return said.aside().part(clause[0]).span(tense) if clause and not is_the_last else None
 
 
 def months_to_revoke(said: Said) -> Slots | None:
@@ -85,3 +87,8 @@ def months_to_revoke(said: Said) -> Slots | None:
     clause = _TAKES_BACK.search(said.text)
     months = re.findall(PERIOD, clause[0]) if clause else []
     return said.aside().part(months[0]).span(Tense.PAST) if len(months) == 1 else None
+
+
+def group_to_revoke(said: Said) -> int | None:
+    clause = _TAKES_BACK.search(said.text)
+    return said.part(clause[0]).group() if clause else None

@@ -20,6 +20,7 @@ from bot.language.exactly import doubts
 from bot.language.handbook.rule_questions import RuleQuestion, rule_question
 from bot.language.intents import Slots
 from bot.language.marking import mood
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.numbers import small
 from bot.language.phrase import phrase
 from bot.language.slots import deciding, findings
@@ -154,7 +155,7 @@ class Particulars:
         if mood.asks(words) and not self.is_brief:
             return Tone.ASKS
         if mood.supposes(words):
-            return Tone.SUPPOSES
+            return Tone.POLITE if DeedCue.WANTS_A_MOMENT.is_in(words) else Tone.SUPPOSES
         if _THANKS.search(words) and not mood.asks(words):
             return Tone.THANKS
         if mood.denies(words) and not mood.makes_sure(words):

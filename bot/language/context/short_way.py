@@ -10,8 +10,8 @@ from bot.language.intents import Intent, Understanding
 from bot.language.phrase import phrase
 
 _OTHERS = phrase("[给帮替他她都们俩仨]|大家|[老小](?!组)[\u4e00-\u9fff]")
-_OF_AN_HOUR = phrase("[上下]午|早上|[0-9]点|都|均")
-"""The day may have two meetings; or it is of several people."""
+_OF_AN_HOUR = phrase("[上下]午|早上|[0-9]点|都|均|[月年]|季度|[上下]个?(?:周|星期|礼拜)|节前|期间")
+"""The day may have two meetings; or it is of several people, or of another time."""
 
 
 def speaks_for_itself(text: str, understanding: Understanding, roster: Roster, branch: str) -> bool:

@@ -1,12 +1,13 @@
 """下个月的支委会; 11月住院，学习补个假: a deed is told of a time, and of no day of it [decision 177]."""
 
 import re
+from calendar import SUNDAY
 from dataclasses import dataclass
 from datetime import date
 
 from bot.language.intents import Intent
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, EVENT, PART, PERIOD, TIME
+from bot.language.marking.marks import DAY, EVENT, NAME, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -57,8 +58,10 @@ def away_from(said: Said) -> date | None:
     if not _A_TIME.search(said.text):
         return said.today if said.has(_FOR_A_WHILE) else None
     found = _the_one_time(said)
-    if found is None or not found["period"] or not _ONWARDS.match(said.text, found.end()):
+    if found is None or not _ONWARDS.match(said.text, found.end()):
         return None
+    if found["day"]:
+        return said.glance(Tense.FUTURE) if said.has(_ALL_OF_THEM) and not said.known() else None
     days = _its_days(said, found, Tense.FUTURE)
     return days[0] if days and days[0] > said.today and _opens_it(said, found) else None
 
@@ -71,6 +74,32 @@ _ITS_DAY_IS_WHY = phrase(
 def only_his_reason_has_a_day(said: Said) -> bool:
     """明天出差，支委会请假"""
     return _ITS_DAY_IS_WHY.fullmatch(said.text) is not None
+
+
+_HAS_A_DAY_OF_ITS_OWN = {
+    Intent.LOG_TALK: phrase(
+        f"{NAME}[^，。 我谈聊]{{0,4}}{DAY}(?![^，。]*(?:[找我谈聊]|办公室|过来))[^，。 ]{{2,8}}[，。 ](?!.*当[天时])"
+    ),
+    Intent.LOG_STUDY: phrase(f"{DAY}(?:下?发|布置|推送|转)?的(?:材料|文[章件]|视频|课件|.{{0,3}}报).*自学"),
+}
+
+
+def has_the_day_of_something_else(said: Said, deed: Intent) -> bool:
+    """孙涛上周五缺席，我找他谈了话; 周一发的材料我自学了1小时"""
+    way = _HAS_A_DAY_OF_ITS_OWN.get(deed)
+    return bool(way and way.match(said.text)) and len(re.findall(DAY, said.text)) == 1
+
+
+_THIS_WEEK, _HAS_BEEN = phrase("[这本]个?(?:周|星期|礼拜)"), phrase("[了补忘没]")
+
+
+def is_of_the_week_to_come(said: Said) -> bool:
+    """这周要出差, said on a Sunday."""
+    return (
+        said.today.weekday() == SUNDAY
+        and bool(_THIS_WEEK.search(said.words))
+        and not _HAS_BEEN.search(said.words)
+    )
 
 
 def _the_one_time(said: Said) -> re.Match[str] | None:

@@ -150,6 +150,9 @@ def whose_make_up(said: Said, read: Understanding) -> Understanding | None:
 _HAS_COME = phrase(
     f"(?P<who>{NAME})(?:同志)?(?:也|已经?|刚才?|人)*(?:[到来]|参加)了(?:[^我俺]|[坐在]我旁边|[让叫托]我帮)*"
 )
+_HAS_STUDIED = phrase(
+    f"(?:[帮替给](?={NAME}登?记))?({NAME})(?:同志|登?记一?下?|{DAY}|{PART}|在家|也)*自学[^我俺]*"
+)
 _FOR_SOMEBODY = phrase("(?:那|就|你|请)*[给帮替][他她][^，。我]{0,6}假[^我]*")
 
 
@@ -160,6 +163,13 @@ def never_his_own(said: Said, read: Understanding) -> Understanding | None:
         return None
     if one.intent is Intent.LEAVE and _FOR_SOMEBODY.fullmatch(said.text):
         return Understanding((Reading(Intent.OTHER, {"kind": "whose leave"}),))
+    studied = _HAS_STUDIED.fullmatch(said.text) if one.intent is Intent.LOG_STUDY else None
+    if (
+        studied
+        and (who := said.marks.value(studied[1])).person not in (None, said.speaker)
+        and who.words == who.person.name
+    ):
+        return Understanding((Reading(one.intent, {**one.slots, "by": who.person.name}),))
     found = _HAS_COME.fullmatch(said.text) if one.intent is Intent.CHECK_IN and read.asked is None else None
     called = said.marks.value(found["who"]) if found else None
     if called is None or called.person in (None, said.speaker) or is_office(called.words):

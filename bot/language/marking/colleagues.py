@@ -38,6 +38,8 @@ _OF_OUTSIDE = phrase(
     "(?:陪同?.(?:院长|局长)|(?:当事人|居民|群众|看望|慰问|接待|帮助).(?:大[爷妈]|阿姨|师傅)|志愿.*帮.(?:大[爷妈]|阿姨))$"
 )
 """Whom one goes with, or looks after, is no colleague who happens to have that surname."""
+_LECTURES = phrase("(?:亲自|来|[给为](?:我们|大家))*(?:主?讲|上[了的]|授课)")
+"""The president lectures in every branch; the roster does not tell whether he is of this one."""
 _POSITION = phrase(
     rf"(?:同志)?(?:[也都又还要说因]|因为|今天|昨天)?[ ]?(?:{STATUS}|请个假|[、（]|[，。 ）]?$|{NAME})"
 )
@@ -68,7 +70,7 @@ TITLES: dict[str, tuple[Office, ...]] = {
 }
 _ALSO_WITH = ("和", "向")
 _FUNCTION_WORDS = phrase(
-    "[我你他她它们的了在是不没有这那也都就要人个咱俺谁哪几多少吗吧呢啊]|大家|谈[心话]|分别|单独|学习|会议|党课|上午|下午|.[上下里周员给为着]|.天$|支部|党校|宣布|无故|^谈.|改[成为]|^[全均齐]到|^席|^莫[记算写]|^代其|^高架|组长$"
+    "[我你他她它们的了在是不没有这那也都就要人个咱俺谁哪几多少吗吧呢啊]|大家|谈[心话]|分别|单独|学习|会议|党课|上午|下午|.[上下里周员给为着]|.天$|支部|党校|宣布|无故|^谈.|改[成为]|^[全均齐]到|^席|^莫[记算写]|^代其|^高架|[组院]长$"
 )
 
 
@@ -215,6 +217,7 @@ class Colleagues:
         )
         is_a_word = is_a_word or _ENDS_A_WORD.search(found.string, 0, found.start() + 1) is not None
         guest = guest or _OF_OUTSIDE.search(found.string, 0, found.end()) is not None
+        guest = guest or (found["style"] == "院长" and _LECTURES.match(found.string, found.end()) is not None)
         people = [] if guest or is_a_word else self._by_surname.get(found["styled"], [])
         people = [one for one in people if found["style"] != "委员" or one.offices & COMMITTEE_OFFICES]
         return marks.put(MarkKind.NAME, NameSaid(words, tuple(people)), words) if people else words

@@ -6,6 +6,7 @@ from bot.language.phrase import phrase
 from bot.language.plain_forms.absence import as_one_stretch
 from bot.language.plain_forms.hours import with_its_half_of_the_day, with_whole_times
 from bot.language.plain_forms.more_time import with_one_term
+from bot.language.plain_forms.on_behalf import with_whose_it_is
 from bot.language.plain_forms.talk import without_what_it_was_about
 from bot.language.plain_forms.titles import with_its_title_quoted
 from bot.language.plain_forms.turnout import as_a_plain_report
@@ -21,6 +22,7 @@ _HAS_WORDS_TO_KEEP = phrase(
 _OF_A_BRANCHS_LIFE = (
     with_its_title_quoted,
     with_whole_times,
+    with_whose_it_is,
     without_what_it_was_about,
     with_one_list,
     as_one_stretch,

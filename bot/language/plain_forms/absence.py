@@ -10,7 +10,7 @@ from bot.language.marking.said import Said
 from bot.language.marking.turns import TURNS
 from bot.language.phrase import phrase
 from bot.language.plain_forms.ends import Ending, ends
-from bot.language.slots.leave_days import FARTHEST, JUST_BEGUN, NOT_THAT_LONG, OPEN_END, RANGE
+from bot.language.slots.leave_days import FARTHEST, JUST_BEGUN, NOT_THAT_LONG, OPEN_END, RANGE, SO_MANY_MORE
 from bot.language.slots.leave_words import asks_leave
 from bot.language.weighed.not_done import KIN, PARTIES
 
@@ -66,7 +66,7 @@ def put_together(said: Said) -> Said:
     """The same of words that are known to tell of an absence."""
     if "~" in said.text:
         said = said.part(re.sub(f"(?<={DAY})~(?={DAY})", "到", said.text))
-    if said.has(_OF_ONE_SESSION) or said.has(RANGE) or said.has(NOT_THAT_LONG):
+    if any(map(said.has, (_OF_ONE_SESSION, RANGE, NOT_THAT_LONG, SO_MANY_MORE))):
         return said
     if len(_A_TIME.findall(said.text)) > 1 and said.has(_WHEN_HE_HEARD):
         said = said.part(_WHEN_HE_HEARD.sub("", said.text))

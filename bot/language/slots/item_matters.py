@@ -4,11 +4,13 @@
 """
 
 import re
+from datetime import date, timedelta
 
 from bot.language.intents import Intent, Reading, Values
+from bot.language.marking.dates import mark_dates
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_items, items, numbered
-from bot.language.marking.marks import DAY, EVENT, ITEM, NAME
+from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.changes import without_old_values
@@ -65,7 +67,7 @@ _WHO_TAKES_IT = (
 
 def _plan(said: Said, _found: re.Match[str]) -> Values:
     """第2条整改措施：补齐记录，责任人李娜，10月20日前完成."""
-    said, worded = _apart_from_measures(said)
+    said, worded = _apart_from_measures(said.part(_BY_THEN.sub(lambda one: _as_a_day(said, one), said.text)))
     person = next(filter(None, (one.search(said.text) for one in _WHO_TAKES_IT)), None)
     named = said.part(person[1]).named() if person is not None else []
     days = re.findall(f"(?<!每)(?<!每月)(?<!每周){DAY}", said.text)
@@ -86,9 +88,34 @@ _WHO_AND_WHEN = phrase(
 )
 _TELL_HIM = phrase(
     "(?:你|麻烦|请|帮我)*(?:[跟和给][他她]们?[说讲]|(?:通知|告诉)(?:一下)?[他她]).{0,3}"
+    "|[要请]?(?:抓紧|尽快|赶紧|按时)(?:时间|点|完成|[办改弄]好?|落实)?|我?已?经?[跟和][他她][说讲][过好]?了|[他她](?:出差|请假|同意|知道)了"
     "|[喊叫让催][他她]们?(?:抓紧|尽快|赶紧)?|(?:交给?|给|归)(?:[他她]|别人|其他人)[管办]?|[换弄搞办做改补][好完掉]|[^，。]{1,6}是[他她][做记写管]的|.{0,5}(?:待定|还没想好.*)|(?:整改)?(?:分工|都是)|.{0,4}(?:太忙|没空).*|我想|还没跟.{1,3}说|责任人再定|请?交|(?:关于[^，。]{1,14}|[^，。]{1,8})(?:的问题|的事|那事儿?就?)|[^，。]{2,4}问题|.{0,5}忙不过来|继续整改|(?:[两二三四这那几]+[个条项])?都|[^，。]{1,8}[那这][个条]"
 )
 """Who is to hear of it, and which one is meant: no measure."""
+
+
+_BY_THEN = phrase(
+    f"(?<=[，； ])(?P<when>{PERIOD}|{LENGTH}|{NUMBER}日)[之以]?内?(?=(?:完成|改[好完]|弄好)。?$)"
+)
+
+
+def _as_a_day(said: Said, term: re.Match[str]) -> str:
+    """三天内完成; 下周完成, which is by its Friday."""
+    is_a_day = re.fullmatch("[0-9]+日", said.marks.plain(term[0]))
+    when = said.part(
+        mark_dates(said.marks.plain(term["when"]).replace("日", "号"), said.marks)
+        if is_a_day
+        else term["when"]
+    ).aside()
+    length, span = when.length(), when.span(Tense.FUTURE)
+    if length is not None and length.days:
+        return said.mark_of(said.today + timedelta(days=length.days))
+    if span is None:
+        return term[0]
+    last, period = date.fromisoformat(span["to"]), when.first(PERIOD)
+    return said.mark_of(
+        max(said.today, last - timedelta(days=2)) if period and period.unit == "week" else last
+    )
 
 
 def _apart_from_measures(said: Said) -> tuple[Said, str]:

@@ -49,6 +49,10 @@ OPEN_END = "起暂时"
 """Behind the first day of an absence whose last is not told."""
 _WITHOUT_AN_END = phrase(f"({DAY}){OPEN_END}")
 _SOME_OF_ITS_DAYS = phrase(f"^[^{DAY[1:-1]}]*{PERIOD}(?!开始|起)[^{DAY[1:-1]}]*$")
+SO_MANY_MORE = phrase(
+    f"^我?{DAY}(?:住院了|[做动]的手术|住的院|[^，。]{{0,2}}(?:摔伤|骨折)了)，(?:还[要得]|再)请假?{LENGTH}"
+)
+"""周一做的手术，再请假一周: from now."""
 _TWO = phrase(rf"({DAY})[和、与跟 ]?({DAY})")
 
 
@@ -143,7 +147,7 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
     if length is not None and not said.has(_THAT_DAYS_SESSION):
         if said.has(_SOME_OF_ITS_DAYS) and not _fills_it(said, length):
             return {}  # 下周请两天假: which two is asked
-        first = said.day(tense) or _first_of_so_many(said, tense)
+        first = said.today if said.has(SO_MANY_MORE) else said.day(tense) or _first_of_so_many(said, tense)
         return {"from": first, "to": length.last_day(first, said.calendar)}
     day = _where_it_is_asked(said).session_day(said.event(), tense)
     if day is None and said.first(DAY) is None and said.event() is not None and _names_the_hour(said):
@@ -233,7 +237,7 @@ _ONLY_THEN = phrase(f"(?:{PERIOD}|{LENGTH})[，]?我?(?:只|就)请?({DAY})")
 def _until_he_is_back(said: Said) -> dict[str, date | None] | None:
     """我住院了，25号出院: the day is the end of it, and not the one that is asked for. At work again, he is not away."""
     back = _IS_BACK.search(said.text)
-    if back is None or said.has(_THAT_DAYS_SESSION):
+    if back is None or said.has(_THAT_DAYS_SESSION) or "假一次" in said.words:
         return None
     rest = said.part(said.text.replace(back[1], ""))
     until = _AWAY_UNTIL.search(rest.text)

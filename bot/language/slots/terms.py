@@ -179,15 +179,26 @@ _OF_THE_FAULT = phrase("(?:缺|断|少|差|[晚迟欠][交缴]?|漏|空|[超逾]
 """缺一周, 断了三个月: how long something was missing is no time to put it right."""
 
 
+_NOT_WITHIN = phrase("(?:未能?|没[有能]?)(?:按(?:规定|要求))?(?:[在于](?:会后)?)?$")
+"""未在3天内上传"""
+
+
 def _is_what_went_wrong(term: re.Match[str]) -> bool:
     """三个月内未交: nobody is given time not to do something."""
-    return term[0].endswith("内") and term.string.startswith(("未", "没", "都没", "都未", "无"), term.end())
+    is_denied = term.string.startswith(("未", "没", "都没", "都未", "无"), term.end())
+    return (term[0].endswith("内") and is_denied) or _NOT_WITHIN.search(
+        term.string, 0, term.start()
+    ) is not None
 
 
 def _is_of_the_fault(length: re.Match[str]) -> bool:
     """Also 半年没更新."""
     before, behind = length.string[: length.start()], length.string[length.end() :]
-    return bool(_OF_THE_FAULT.search(before) or re.match("[之以]?内?[多都也]{0,2}[没未]", behind))
+    return bool(
+        _OF_THE_FAULT.search(before)
+        or _NOT_WITHIN.search(before)
+        or re.match("[之以]?内?[多都也]{0,2}[没未]", behind)
+    )
 
 
 def any_term(said: Said) -> Values:
