@@ -34,7 +34,9 @@ def mute(message: Message, work: Work) -> Reply | Proposal | Question:
         return _shown(message, until)
     last = reminders.mute(work, message.sender, until, message.at)
     span = "今天" if last == message.today else f"到{wording.day_of_week(last)}"
-    return Reply(_AT_MOST * (last < until) + _quiet(span), done="已暂停")
+    later = work.reminded.later_pause(message.sender.account)
+    stays = f"{wording.days(*later)}的暂停还在。" if later else ""
+    return Reply(_AT_MOST * (last < until) + stays + _quiet(span), done="已暂停")
 
 
 @routes.on(Intent.UNMUTE, title="恢复提醒", examples=("恢复提醒",))
@@ -58,13 +60,15 @@ def _from_a_later_day(
         begins = f"从{wording.day(since)}起"
         choices = tuple(
             Choice(one, {"until": str(since + timedelta(days=days - 1))})
-            for one, days in (("一周", 7), ("两周", 14), ("一个月", 30))
+            for one, days in (("一周", 7), ("两周", 14), ("30天", 30))
         )
         return Question(f"{begins}，想暂停到哪天？", choices)
     if not message.confirmed and SHOWN_FIRST in message.slots:
         facts = (("时间", wording.days(since, min(until, since + reminders.LONGEST))),)
         return Proposal("暂停提醒", facts, message.slots, correctable=False)
     before = work.reminded.later_pause(message.sender.account)
+    if before is not None and message.today < before[0] and before[1] + timedelta(days=1) == since:
+        since = before[0]  # it goes on
     last = reminders.mute_later(work, message.sender, since, until)
     is_replaced = before is not None and message.today < before[0] != since
     instead = f"原定{wording.days(*before)}的暂停由这次代替。" if before and is_replaced else ""

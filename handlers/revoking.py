@@ -87,7 +87,9 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     if other is not None:
         return other
     if entry is not None and not message.confirmed and is_of_another_one(message, entry):
-        return Reply(f"什么也没有撤销：您最近登记的是{in_detail(entry, work)}，不是您说的那一条。")
+        return Reply(
+            f"什么也没有撤销：您最近登记的是{in_detail(entry, work)}，和您说的对不上。就是要撤销它，请说“撤销”。"
+        )
     if entry is not None and (some := of_that_time(message, entry)) != entry:
         records.undo(work, message.sender, some)
         months = wording.listed(f"{one.month.month}月" for one in some.books if isinstance(one, Dues))

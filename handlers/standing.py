@@ -124,6 +124,8 @@ def _told(message: Message, now: Standing) -> list[str]:
     if message.says(ScoreCue.STARS) and not now.vetoes and not now.lost:  # 没扣分为啥才三星
         return _summary(now, in_detail=True)
     head, *why = _why_in_short(now) if message.says(ScoreCue.IN_SHORT) else _why(now)
+    whose = str(message.slots.get("branch", message.sender.branch))
+    head = whose * bool(message.sender.roles and whose not in head) + head
     stars = _veto(now, in_detail=True) if now.vetoes else _stars(now)
     return [head, *[stars] * message.says(ScoreCue.STARS), *why]
 

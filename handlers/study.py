@@ -27,8 +27,6 @@ routes = Router()
 
 @routes.on(Intent.LOG_STUDY, title="登记学习", examples=("周五学习日已参加", "上周五下午学了两小时民法典"))
 def log_study(message: Message, work: Work) -> Reply | Question:
-    if "by" in message.slots:
-        return Reply(f"没有登记：自学由本人登记，请{message.slots['by']}同志跟我说一声。")
     on = date.fromisoformat(message.slots["date"])
     is_a_sum = message.particulars.is_of_several_times or message.says(DeedCue.HOURS_OF_SEVERAL_DAYS)
     if is_a_sum and not message.confirmed:

@@ -97,28 +97,26 @@ def _line(branch: Branch, message: Message, work: Work) -> str:
     )
 
 
-def _time_asked_of(message: Message) -> tuple[date, date, str] | None:
-    """When the terms are to end, and that in words. Soon is by the end of next year; what is overdue is always told."""
+def _time_asked_of(message: Message) -> tuple[date, str] | None:
+    """By when the terms are to end, and that in words. Soon is by the end of next year."""
     today = message.today
-    if message.says(DeedCue.TERM_IS_OVER):
-        return today, today - timedelta(days=1), "任期已满、还没有换届"
     span = message.reader.marked(message.said, message.sender, message.at).span(Tense.FUTURE)
-    if span is not None and span["to"] > str(today):
-        first, last = date.fromisoformat(span["from"]), date.fromisoformat(span["to"])
-        if today < first < last:
-            return first, last, f"任期已满或在{wording.full_day(first)}至{wording.full_day(last)}届满"
-        return today, last, f"任期已满或在{wording.full_day(last)}前届满"
+    if span is not None and span["to"] > str(today) and message.says(DeedCue.WHOSE_TERM_ENDS):
+        last = date.fromisoformat(span["to"])
+        return last, f"任期已满或在{wording.full_day(last)}前届满"
+    if span is None and message.says(DeedCue.TERM_IS_OVER):
+        return today - timedelta(days=1), "任期已满、还没有换届"
     soon = date(today.year + 1, 12, 31)
-    return (today, soon, f"任期已满或在{soon.year}年底前届满") if message.says(Cue.TERM_ENDS_SOON) else None
+    return (soon, f"任期已满或在{soon.year}年底前届满") if message.says(Cue.TERM_ENDS_SOON) else None
 
 
-def _ending(message: Message, work: Work, first: date, last: date, then: str) -> str:
+def _ending(message: Message, work: Work, last: date, then: str) -> str:
     """The soonest first."""
     most = message.house.standard.terms.extension_max_days
     known = {one: terms.terms_of(work, message.house, one, message.today) for one in message.roster.branches}
     ends = {one: ends_on(each[-1], most) for one, each in known.items() if each}
     soon = sorted(
-        (one for one, end in ends.items() if end < message.today or first <= end <= last),
+        (one for one, end in ends.items() if end <= last),
         key=ends.__getitem__,
     )
     head = f"{then}的支部{len(soon)}个{'：' if soon else '。'}"

@@ -1,6 +1,7 @@
 """What somebody wants to be reminded of himself: a promise like any other, to him alone [reminders 8]."""
 
-from datetime import datetime, timedelta
+from dataclasses import replace
+from datetime import datetime, time, timedelta
 from zlib import crc32
 
 from bot import wording
@@ -14,6 +15,8 @@ from bot.store.work import Work
 MOST, FARTHEST = 20, timedelta(days=366)
 STILL_OF_USE = timedelta(days=1)
 HEAD = "【您定的提醒】"
+AN_HOUR = timedelta(hours=1)
+_CALLED_OFF = "（已取消）"
 _KEY = "own:"
 
 
@@ -43,26 +46,32 @@ def words_of(reminder: Promise) -> str:
 
 
 def follow(work: Work, before: Activity, now: Activity | None) -> None:
-    """Those that were counted from a meeting go where it goes, and end where it is called off."""
-    was = wording.what_and_when(before)
-    if now is not None and wording.what_and_when(now) == was:
-        return
+    """Those that were counted from a meeting go where it goes. One that is called off is kept, and says so."""
+    was = {wording.what_and_when(one) for one in (before, replace(before, starts_at=None))}
+    words = wording.what_and_when(now or before) + _CALLED_OFF * (now is None)
     for person in work.people.roster().members(before.branch, work.today):
-        for one in (one for one in standing(work, person) if words_of(one) == was):
-            drop(work, one)
-            if now is not None:
+        for one in standing(work, person):
+            if words_of(one).removesuffix(_CALLED_OFF) in was and words_of(one) != words:
+                drop(work, one)
                 set_for(
-                    work,
-                    person,
-                    max(_as_far_from(now, before, one.not_before), work.at),
-                    wording.what_and_when(now),
+                    work, person, max(_as_far_from(now or before, before, one.not_before), work.at), words
                 )
 
 
 def _as_far_from(now: Activity, before: Activity, moment: datetime) -> datetime:
-    """One of the day before keeps its hour."""
-    moment = moment.astimezone(ZONE)
-    if moment.date() < before.held_on or not (before.starts_at and now.starts_at):
-        return moment + (now.held_on - before.held_on)
-    began, begins = (datetime.fromisoformat(f"{one.held_on}T{one.starts_at}") for one in (before, now))
-    return moment + (begins - began)
+    """One that was shortly before it stays so; any other keeps its hour, unless that is too late."""
+    same_hour = moment.astimezone(ZONE) + (now.held_on - before.held_on)
+    began, begins = _beginning(before), _beginning(now)
+    if begins is None or began == begins:
+        return same_hour
+    if began is not None and began - moment <= 2 * AN_HOUR:
+        return begins - (began - moment)
+    return min(same_hour, begins - AN_HOUR)
+
+
+def _beginning(meeting: Activity) -> datetime | None:
+    return (
+        datetime.combine(meeting.held_on, time.fromisoformat(meeting.starts_at), ZONE)
+        if meeting.starts_at
+        else None
+    )

@@ -43,6 +43,7 @@ def plan(work: Work, by: Person, meeting: Activity, at: datetime) -> Activity:
         return changed
     added = work.records.add(wanted)
     mark_the_excused(work, added)
+    own_reminders.follow(work, added, added)
     return added
 
 
@@ -178,7 +179,7 @@ def move_back(work: Work, moved: Activity) -> None:
             moved.recorded_at,
             moved.recorded_by,
         ):
-            session_of(work, one.branch, one.event, one.held_on)
+            own_reminders.follow(work, moved, session_of(work, one.branch, one.event, one.held_on))
 
 
 def _called_off(study: Activity) -> Activity:

@@ -113,7 +113,8 @@ def _needed_no_more(message: Message, alone: Understanding, said: Said, work: Wo
         return []
     day = said.glance(Tense.FUTURE)
     his = own_reminders.standing(work, message.sender)
-    return [one.key for one in his if one.not_before.astimezone(message.at.tzinfo).date() == day]
+    moments = {one.key: one.not_before.astimezone(message.at.tzinfo) for one in his}
+    return [key for key, at in moments.items() if at.date() == day and alarms.may_be_at(said, at)]
 
 
 def _why_none_came(message: Message, work: Work) -> str:

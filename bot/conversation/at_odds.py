@@ -48,10 +48,15 @@ def _each_that_is_called(message: Message, called: ProblemCalled, work: Work) ->
     if numbered and called.branch and numbered[0] not in theirs:
         return numbered + theirs
     meant = numbered or theirs
-    if called.meeting and not any(_is_of_that_meeting(message, called, one) for one in meant):
+    if (
+        called.meeting
+        and not numbered
+        and not any(_is_of_that_meeting(message, called, one) for one in meant)
+    ):
         return meant
     if not meant or any(share_in(called.matter, f"{one.item.problem} {one.steps[-1].note}") for one in meant):
         return []
+    cases = [one for one in cases if not numbered or one.item.branch == numbered[0].item.branch]
     others = [one for one in by_words(called.matter, cases) if called.matter in one.item.problem]
     return meant + others if others else []
 

@@ -126,16 +126,16 @@ def _away_then(
 ) -> Understanding:
     """下个月考试，周五学习请假 may be of the next Friday all the same, so that is offered too."""
     if time.days is None:
-        return _which(deed, [], which)
+        return _which(deed, [], "请问是哪一天请假？几天的话，请说几号到几号。" if time.is_why else which)
     first, last = time.days
     first = max(first, message.today) if last >= message.today else first
     all_of_it = _on(deed, None, to=last, **{"from": first})
     if time.is_for_all or not days:
         return Understanding((shown_first(all_of_it),))
-    if len(days) == 1:
-        return Understanding((shown_first(_on(deed, days[0])),))
     if time.is_why and (read := _day_of(deed)) and not time.meets(read, read):
         days, which = sorted([read, *days]), "请问是哪一天请假？"
+    if len(days) == 1:
+        return Understanding((shown_first(_on(deed, days[0])),))
     return _which(deed, days, which, Choice(f"{time.words}都请", readings=(all_of_it,)))
 
 
@@ -146,7 +146,11 @@ def _of_what_he_missed(message: Message, deed: Reading, time: TimeNamed, work: W
     event = Event(deed.slots["event"]) if "event" in deed.slots else None
     missed = sorted({one.held_on for one in study.all_missed(work, whose, message.today, event)})
     days = [on for on in missed if time.meets(on, on)]
-    if not missed or days == [_day_of(deed) or missed[-1]]:
+    if (
+        not missed
+        or (not days and time.meets(message.today, message.today))
+        or days == [_day_of(deed) or missed[-1]]
+    ):
         return None
     if not days:
         owed = wording.listed(map(wording.day, missed))

@@ -86,7 +86,8 @@ def _of_his_pause(heard: Heard, listener: Listener, work: Work) -> Heard:
     last = _shown_last(heard, work)
     said = listener.reader(heard.roster).marked(heard.text, heard.speaker, incoming.at)
     is_paused = heard.speaker.account in work.reminded.muted(said.today)
-    words = of_his_pause(said, last, is_paused=is_paused)
+    later = work.reminded.later_pause(heard.speaker.account)
+    words = of_his_pause(said, last, said.today if is_paused else later[0] if later else None)
     return _as_if_said(words, heard, listener)
 
 

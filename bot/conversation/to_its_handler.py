@@ -16,6 +16,7 @@ from bot.conversation import (
 )
 from bot.conversation.beside_the_subject import by_its_subject, by_what_it_tells
 from bot.conversation.completing import INSTEAD
+from bot.conversation.never_the_speakers import for_whom_it_is_told, whose_card
 from bot.conversation.router import Message, Proposal, Question, Route
 from bot.conversation.what_is_put_right import of_no_meeting
 from bot.conversation.whose_dues import not_of_his_branch
@@ -43,7 +44,10 @@ def each_answered(
 def handled(message: Message, work: Work) -> Reply | Proposal | Question:
     if message.intent is Intent.RETURN_ITEM and is_no_reason(str(message.slots.get("note", ""))):
         message = replace(message, slots={name: one for name, one in message.slots.items() if name != "note"})
-    message = by_what_it_tells(by_its_subject(message, work), work)
+    told = for_whom_it_is_told(message)
+    if isinstance(told, Reply):
+        return told
+    message = by_what_it_tells(by_its_subject(told, work), work)
     reading = message.reading
     route, missing = route_of(message, reading), needed.lacking(reading)
     days = route.knows(message, work) if missing and route.knows and "date" not in message.slots else ()
@@ -101,7 +105,7 @@ def _on_trial(route: Route, message: Message, work: Work) -> Reply | Proposal | 
     facts = (("更正为" if INSTEAD in message.slots else "时间" if begins_with_its_day else "内容", done),)
     takes_back = "撤回请假" if "请假" in done else "撤销登记"
     title = takes_back if message.intent is Intent.REVOKE else named(message.reading)
-    return Proposal(title, facts, message.slots, correctable=False)
+    return Proposal(title, facts, message.slots, whose_card(message), correctable=False)
 
 
 def _among_others(message: Message, work: Work) -> Reply | Proposal | Question:

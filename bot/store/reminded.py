@@ -115,8 +115,8 @@ class Reminded:
     # ------------------------------------------------------------------ being left alone
 
     def mute(self, account: str, until: date) -> None:
-        """From now on, in the place of a pause that has begun."""
-        begun = (later_mutes.c.account == account, later_mutes.c.since <= self._work.today)
+        """From now on, in the place of a pause that begins before its end."""
+        begun = (later_mutes.c.account == account, later_mutes.c.since <= until)
         self._work.connection.execute(delete(later_mutes).where(*begun))
         _mute(self._work.connection, account=account, until=until, asked_at=self._work.at)
         self._work.audit.note("muted", f"member:{account}", None, until)
@@ -125,7 +125,8 @@ class Reminded:
         """In the place of one that has not begun; one that has, goes on."""
         before = self.later_pause(account)
         if before is not None and before[0] <= self._work.today:
-            self.mute(account, before[1])
+            running = select(mutes.c.until).where(mutes.c.account == account)
+            self.mute(account, max([before[1], *self._work.connection.execute(running).scalars()]))
         _mute_later(self._work.connection, account=account, since=since, until=until)
         self._work.audit.note("muted", f"member:{account}", None, f"{since}/{until}")
 

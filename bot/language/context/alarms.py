@@ -322,10 +322,15 @@ def when_it_is_time(said: Said) -> str:
     )
 
 
-_NEEDS_NONE = phrase(
-    f"(?:算了，?|那)?{DAY}(?:{PART}|{TIME}|的|那个|就)*不(?:用|必|需要)再?(?:提醒|叫)我?了。?"
-)
+_NEEDS_NONE = phrase(f"(?:算了，?|那)?{DAY}(?:{PART}|{TIME}|的|那个|就)*不(?:用|必|需要)(?:提醒|叫)我?了。?")
 
 
 def needs_none_that_day(said: Said) -> bool:
     return _NEEDS_NONE.fullmatch(said.text) is not None
+
+
+def may_be_at(said: Said, moment: datetime) -> bool:
+    """By the hour or the half of the day that is named."""
+    if (hour := said.time()) is not None:
+        return f"{moment:%I:%M}" == f"{time.fromisoformat(hour.at):%I:%M}"
+    return not re.search("下午|晚" if moment.hour < 12 else "上午|早", said.words)

@@ -15,59 +15,47 @@ FARTHEST = 90
 """Days: a time that would be further ahead has been."""
 _RESUME = "恢复提醒"
 _HAS_BEGUN = phrase(f"不再提醒您。.*“{_RESUME}”。$")
-_IS_TO_BEGIN = phrase("好的，([0-9]+月[0-9]+日)")
 _ENDS_IT = phrase("(?:取消|撤销|解除|关闭|结束)(?:暂停(?:提醒)?|免打扰)吧?。?")
 _TAKES_IT_BACK = phrase("(?:算了，?)?(?:撤[销回]|不用?暂停了)吧?。?")
 _ANOTHER_END = phrase(f"(?:不对|说错了|还是|，){{0,2}}(?:改成?|延长?|是)?到(?P<end>{DAY}|{PERIOD})吧?。?")
 _FROM_THEN_ON = phrase(f"从?(?P<then>{DAY}|{PERIOD})(?:开始|起)?再?{_RESUME}吧?。?")
 
 
-def of_his_pause(said: Said, shown: str, *, is_paused: bool) -> str:
-    """After our last answer; empty where it is of none."""
+def of_his_pause(said: Said, shown: str, since: date | None) -> str:
+    """After our last answer; empty where it is of none. `since`: today where one is on, else when one is to begin."""
+    begins = f"从{since.month}月{since.day}日起" if since and since > said.today else ""
     said, has_begun = as_days(said).aside(), _HAS_BEGUN.search(shown)
     if _ENDS_IT.fullmatch(said.text) or (has_begun and _TAKES_IT_BACK.fullmatch(said.text)):
         return _RESUME
     if has_begun and (other := _ANOTHER_END.fullmatch(said.text)):
-        since = _IS_TO_BEGIN.search(shown)
-        return f"{f'从{since[1]}起' if since else ''}暂停提醒到{said.plain(other['end'])}"
-    later = _FROM_THEN_ON.fullmatch(said.text) if is_paused else None
+        return f"{begins}暂停提醒到{said.plain(other['end'])}"
+    later = _FROM_THEN_ON.fullmatch(said.text) if since else None
     span = said.part(later["then"]).span(Tense.FUTURE) if later else None
-    if span is None or span["from"] <= str(said.today):
+    if span is None or span["from"] <= str(since):
         return ""
     eve = date.fromisoformat(span["from"]) - timedelta(days=1)
-    return f"暂停提醒到{eve.month}月{eve.day}日"
+    return f"{begins}暂停提醒到{eve.month}月{eve.day}日"
 
 
-_A_TIME = phrase(f"{DAY}|{PERIOD}")
-_IS_ITS_END = phrase(f"[到至]$|今|现在|这[几两段阵]|最近|先|暂时|{LENGTH}")
-_ENDS_THEN = phrase(
-    "[之以]?[前内]|为止|[^，。]{0,4}(?:再(?!提醒我?了)(?<![别要用不]再)|恢复|回来|上班|出院|结束)"
+_A_TIME = f"(?:{DAY}|{PERIOD})"
+_QUIET = "(?:(?:这段时间|期间|[就都请])*(?:别|不[用要]|暂停|免打扰|提醒(?:暂?停|关)))"
+_BEGINS_LATER = phrase(
+    f"我?从?(?P<first>{_A_TIME})(?:[到至和、~-]{_A_TIME})?(?P<onwards>起|开始)?"
+    f"(?:[我要去在]*(?:休.?假|出差|培训|住院|外地|不在)(?:{LENGTH})?[， ](?P<again>{_A_TIME})?)?{_QUIET}"
 )
-_ONWARDS = phrase("起|开始|[以之]后")
-_IS_AWAY_THEN = phrase("[^，。]{0,6}(?:休|假|出差|培训|住院|外地|不在|提醒|打扰|推送|消息)|[到至和、~-]")
 
 
 def from_its_first_day(said: Said, pause: Reading) -> Reading:
     """下周别提醒我: until then he is reminded. Who wants quiet tomorrow wants no word of it today either."""
     said = as_days(said).aside()
-    first, *others = list(_A_TIME.finditer(said.text)) or [None]
-    if (
-        first is None
-        or _IS_ITS_END.search(said.text[: first.start()])
-        or re.search("先|暂时|现在", said.words)
-    ):
-        return pause
-    onwards, span = _ONWARDS.match(said.text, first.end()), said.part(first[0]).span(Tense.FUTURE)
-    if (
-        span is None
-        or _ENDS_THEN.match(said.text, first.end())
-        or not (onwards or _IS_AWAY_THEN.match(said.text, first.end()))
-    ):
+    found = _BEGINS_LATER.match(said.text)
+    span = said.part(found["again"] or found["first"]).span(Tense.FUTURE) if found else None
+    if found is None or span is None:
         return pause
     since, until = date.fromisoformat(span["from"]), pause.slots.get("until")
     if not 1 < (since - said.today).days <= FARTHEST or (until or "~") < str(since):
         return pause
-    if onwards and not others:
-        length = said.length()
+    length = said.length()
+    if (found["onwards"] or length) and len(re.findall(_A_TIME, said.text)) == 1:
         until = since + timedelta(days=length.days - 1) if length and length.days else None
     return reading(pause.intent, **{**pause.slots, "from": since, "until": until})

@@ -55,7 +55,9 @@ def _leaves_something_for_later(said: Said) -> bool:
     return when is not None and when["from"] > str(said.today)
 
 
-_OPENS_WITH_A_TIME = phrase(f"[，。； ]({DAY}|{PERIOD})(?!起|开始|[^，。]*(?:验收|[来复检]查|来看))")
+_OPENS_WITH_A_TIME = phrase(
+    f"[，。； ]({DAY}|{PERIOD})(?!起|开始|[^，。]*(?:验收|[来复检]查|来看|继续|保持|每))"
+)
 _TELLS_ITS_MEASURES = phrase("[，：。 ]|措施[是为]|打算|准备|计划|正在|整改中|[在先]改|开始")
 _TELLS_THAT_HE_CAME = phrase("[了已过的补我]|签|到|打卡")
 

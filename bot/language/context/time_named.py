@@ -7,16 +7,16 @@ from datetime import date
 
 from bot.language.intents import Intent
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, EVENT, NAME, PART, PERIOD, TIME
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _FEAST = "(?:春节|元旦|清明|五一|端午|中秋|国庆)节?"
-_ROUGHLY = f"(?:{_FEAST}|过?年|节)[以之过]?后|过完(?:年|节|{_FEAST})|{_FEAST}(?:期间|前)|[暑寒]假|前一?(?:阵子?|段时间)|月[初中]"
+_ROUGHLY = f"(?:{_FEAST}|过?年|节)[以之过]?后|过完(?:年|节|{_FEAST})|{_FEAST}期间|(?<!放)[暑寒]假|前一?(?:阵子?|段时间)|月[初中]"
 _A_TIME = phrase(f"(?P<period>{PERIOD})+份?(?P<part>的?[上中下]旬|初|[上下]半月)?|{_ROUGHLY}|(?P<day>{DAY})")
-_NAMES_THE_SESSION = phrase(f"我?(?:[落缺欠漏请]下?)?的?(?:那.?[次个场])?(?:{EVENT}|请?假|课|补学)")
-_TELLS_WHY = phrase("[^，。 ]{2,12}[，。 ]")
-_OF_NOW = phrase(f"{PART}|{TIME}|刚|现在|这次|本次|补开|合并|一起开|提前开")
+_NAMES_THE_SESSION = phrase(f"我?(?:[落缺欠漏]下?)?(?:的?(?:那.?[次个场])?(?:{EVENT}|请?假|课)|的补学)")
+_TELLS_WHY = phrase("(?!了|.{0,2}的)[^，。 ]{2,12}[，。 ]")
+_OF_NOW = phrase(f"{PART}|{TIME}|刚|现在|这次|本次|补开|合并|一起开|提前开|假{NUMBER}次")
 _AFTERWARDS = phrase("补[请个一办上]{0,3}[病事公]?假|忘[了记]*请假")
 _ALL_OF_THEM = phrase(f"{EVENT}我?(?:全部?|都)|所有的?{EVENT}")
 _FOR_A_WHILE = phrase(f"^我?(?:最近|近期|这段时间|这阵子|以后|往后|今后)[^和跟俩们]*{EVENT}我?都")
@@ -48,6 +48,8 @@ def time_named(said: Said, deed: Intent) -> TimeNamed | None:
     days = _its_days(said, found, Tense.FUTURE if looks_ahead else Tense.PAST)
     is_why = not _NAMES_THE_SESSION.match(said.text, found.end())
     is_over = days[1] < said.today if days else found[0].startswith("前")
+    if is_why and found["day"] and looks_ahead:
+        return None  # 月底结案忙 may be said at any time
     if is_why and not (deed is Intent.LEAVE and _opens_it(said, found) and is_over is not looks_ahead):
         return None  # 上个月骨折了，学习请假
     return TimeNamed(said.plain(found[0]).rstrip("的"), days, is_why, said.has(_ALL_OF_THEM))
@@ -78,7 +80,7 @@ def only_his_reason_has_a_day(said: Said) -> bool:
 
 _HAS_A_DAY_OF_ITS_OWN = {
     Intent.LOG_TALK: phrase(
-        f"{NAME}[^，。 我谈聊]{{0,4}}{DAY}(?![^，。]*(?:[找我谈聊]|办公室|过来))[^，。 ]{{2,8}}[，。 ](?!.*当[天时])"
+        f"{NAME}[^，。 我谈聊]{{0,4}}{DAY}(?![^，。]*(?:[找我谈聊]|办公室|(?<!调)来|汇报|有空))[^，。 ]{{2,8}}[，。 ](?!.*当[天时])"
     ),
     Intent.LOG_STUDY: phrase(f"{DAY}(?:下?发|布置|推送|转)?的(?:材料|文[章件]|视频|课件|.{{0,3}}报).*自学"),
 }

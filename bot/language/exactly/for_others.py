@@ -150,9 +150,6 @@ def whose_make_up(said: Said, read: Understanding) -> Understanding | None:
 _HAS_COME = phrase(
     f"(?P<who>{NAME})(?:同志)?(?:也|已经?|刚才?|人)*(?:[到来]|参加)了(?:[^我俺]|[坐在]我旁边|[让叫托]我帮)*"
 )
-_HAS_STUDIED = phrase(
-    f"(?:[帮替给](?={NAME}登?记))?({NAME})(?:同志|登?记一?下?|{DAY}|{PART}|在家|也)*自学[^我俺]*"
-)
 _FOR_SOMEBODY = phrase("(?:那|就|你|请)*[给帮替][他她][^，。我]{0,6}假[^我]*")
 
 
@@ -163,13 +160,6 @@ def never_his_own(said: Said, read: Understanding) -> Understanding | None:
         return None
     if one.intent is Intent.LEAVE and _FOR_SOMEBODY.fullmatch(said.text):
         return Understanding((Reading(Intent.OTHER, {"kind": "whose leave"}),))
-    studied = _HAS_STUDIED.fullmatch(said.text) if one.intent is Intent.LOG_STUDY else None
-    if (
-        studied
-        and (who := said.marks.value(studied[1])).person not in (None, said.speaker)
-        and who.words == who.person.name
-    ):
-        return Understanding((Reading(one.intent, {**one.slots, "by": who.person.name}),))
     found = _HAS_COME.fullmatch(said.text) if one.intent is Intent.CHECK_IN and read.asked is None else None
     called = said.marks.value(found["who"]) if found else None
     if called is None or called.person in (None, said.speaker) or is_office(called.words):
@@ -177,12 +167,13 @@ def never_his_own(said: Said, read: Understanding) -> Understanding | None:
     return Understanding((Reading(Intent.CHECK_IN, {**one.slots, "names": [called.person.name]}),))
 
 
-_CONCERNS_ONE = phrase("[让叫喊和跟]")
+_CONCERNS_ONE = phrase("[让叫喊和跟也]")
 _IS_TO_DO = phrase(
     f"(?<![{NAME[1:-1]}医生导])(?:让|叫|喊)({NAME})(?:同志)?(?![^，。]*(?:[了过]|帮我[请说]))[^，。]"
 )
 _WITH_HIM = phrase(
-    f"(?:我[和跟、]((?:{NAME}[、和跟]?)+)|((?:{NAME}[、和跟]?)+)[和跟]我)[^，。]*(?:都|一起|一块)"
+    f"(?:我[和跟、]((?:{NAME}[、和跟]?)+)|((?:{NAME}[、和跟]?)+)[和跟]我)[^，。]*(?:都|一起|一块|参加了)"
+    f"|[，。 ]((?:{NAME}[、和跟]?)+)也(?:是|一样)。?$"
 )
 
 
@@ -207,4 +198,4 @@ def what_is_asked(said: Said) -> str:
 def with_him(said: Said) -> list[Person]:
     """我和张明都学完了"""
     found = _WITH_HIM.search(said.text)
-    return said.part(found[1] or found[2]).known() if found and "自己报" not in said.text else []
+    return said.part(found[1] or found[2] or found[3]).known() if found and "自己报" not in said.text else []

@@ -89,7 +89,7 @@ def _is_called(found: re.Match[str]) -> bool:
     )
 
 
-def _pet_names(given: str) -> list[str]:
+def pet_names(given: str) -> list[str]:
     """婧婧, 芳姐; 李姐 is by the surname."""
     last = given[-1:]
     doubled = [last * 2] if last not in _DOUBLED_WORDS and last * 2 != given else []
@@ -135,7 +135,7 @@ class Colleagues:
                 self._known[surname].append(person)
             elif len(given) == 2:
                 self._given[given].append(person)
-            for pet in _pet_names(given):
+            for pet in pet_names(given):
                 self._given[pet].append(person)
 
     def mark_mistyped(self, text: str, marks: Marks) -> str:

@@ -94,6 +94,7 @@ _TELL_HIM = phrase(
 """Who is to hear of it, and which one is meant: no measure."""
 
 
+_FROM_NOW_ON = phrase("每|[今以会]后|[今明]年")
 _BY_THEN = phrase(
     f"(?<=[，； ])(?P<when>{PERIOD}|{LENGTH}|{NUMBER}日)[之以]?内?(?=(?:完成|改[好完]|弄好)。?$)"
 )
@@ -107,6 +108,8 @@ def _as_a_day(said: Said, term: re.Match[str]) -> str:
         if is_a_day
         else term["when"]
     ).aside()
+    if _FROM_NOW_ON.search(said.words):
+        return term[0]
     length, span = when.length(), when.span(Tense.FUTURE)
     if length is not None and length.days:
         return said.mark_of(said.today + timedelta(days=length.days))

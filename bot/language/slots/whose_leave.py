@@ -2,6 +2,7 @@
 
 import re
 
+from bot.domain.people import Office
 from bot.language.intents import BLANK, Choice
 from bot.language.marking import away
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART
@@ -102,10 +103,6 @@ _IT_IS_MINE = phrase(
 _IT_IS_HERS = phrase(f"(?:假的(?:人|同志)?|不是我要?请假[，。 ]*而?)是(?P<who>{NAME})")
 
 
-_AND_SO_IS_HE = phrase(f"[^{NAME[1:-1]}]*[，。 ]{NAME}(?:同志)?也[^假]*$")
-"""明天请假，祁佳也要开庭: she as well as the speaker."""
-
-
 def who_is_away(said: Said) -> str | None:
     """The mark of the person on whose behalf leave is asked; None for the speaker: whoever is named last before it."""
     if said.has(_IT_IS_MINE) or (is_for_himself(said) and not said.has(_ON_BEHALF)):
@@ -124,8 +121,6 @@ def who_is_away(said: Said) -> str | None:
     before = [found for found in subjects if found.start() < at]
     if before:
         return before[-1]["who"]
-    if _AND_SO_IS_HE.match(said.text, at):
-        return None
     return None if any(found["me"] for found in subjects) else next((one["who"] for one in subjects), None)
 
 
@@ -217,9 +212,9 @@ def ask_if_addressed(said: Said, mark: str) -> bool:
     writes_to_him = (
         "：" in first["pause"] and person is not None and bool(person.offices) and not said.speaker.offices
     )
-    holds_an_office = person is not None and person.offices
+    may_decide_it = person is not None and person.offices and Office.SECRETARY not in said.speaker.offices
     calls_him = (first["pause"] and _AS_HE_IS_CALLED.match(said.source)) or (
-        holds_an_office and _AS_AN_ELDER.match(said.source)
+        may_decide_it and _AS_AN_ELDER.match(said.source)
     )
     if not ("，" in first["pause"] or _TITLE.search(words) or writes_to_him or calls_him):
         return False
@@ -266,10 +261,19 @@ _THEN_A_COLLEAGUE = phrase(
 """周五请假，祁佳出差了，庭里没人"""
 
 
+_AND_SO_IS_HE = phrase(
+    f"(?P<asks>[^{NAME[1:-1]}我代帮替再还加]*假[^{NAME[1:-1]}我]*[，。 ]){NAME}(?:同志)?也(?P<why>[要去在得]*{away.REASON}了?)。?"
+)
+"""明天请假，祁佳也要开庭: perhaps she as well as the speaker."""
+
+
 def ask_which_of_them(said: Said) -> bool:
     """Where the words leave it open whether the speaker is away, or the colleague whom he names."""
     either, after = _ONE_OF_TWO.search(said.text), _THEN_A_COLLEAGUE.fullmatch(said.text)
     others = [one for one in said.known() if one != said.speaker]
+    if len(others) == 1 and (too := _AND_SO_IS_HE.fullmatch(said.text)):
+        _ask_which(said, others[0].name, said.marks.plain(f"{BLANK}{too['asks']}{too['why']}"), or_both=True)
+        return True
     if len(others) != 1 or not (either or after):
         return False
     blank = said.text.replace(either[0], BLANK) if either else f"{BLANK}{after['asks'] if after else ''}"
@@ -277,6 +281,7 @@ def ask_which_of_them(said: Said) -> bool:
     return True
 
 
-def _ask_which(said: Said, name: str, with_a_blank: str) -> None:
+def _ask_which(said: Said, name: str, with_a_blank: str, *, or_both: bool = False) -> None:
     choices = [Choice(f"{one}请假", sentence=with_a_blank.replace(BLANK, one)) for one in ("我", name)]
+    choices += [Choice("两人都请", sentence=with_a_blank.replace(BLANK, f"我和{name}"))] * or_both
     said.ask(f"请问是您请假，还是{name}同志请假？", choices, name_into=with_a_blank)

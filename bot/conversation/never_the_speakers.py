@@ -1,0 +1,69 @@
+"""What is told of somebody else is never written down for the speaker [decision 178]."""
+
+from dataclasses import replace
+
+from bot.chat import Reply
+from bot.conversation.router import Message
+from bot.language.context.told_of_another import FOR_ONESELF, mentions_another, told_of
+from bot.language.intents import SHOWN_FIRST, Intent, Slots
+
+BARE = 3
+"""签到: so few characters name nobody."""
+_WHAT_TO_DO = {
+    Intent.CHECK_IN: "没有签到：您说的是别的同志。请本人说一声，或由书记、支委、组长带上全名登记。",
+    Intent.LOG_STUDY: "没有登记：您说的是别的同志。自己的学习请本人跟我说一声。",
+    Intent.MAKE_UP: "没有登记：您说的是别的同志。补学请本人说一声，或由书记、支委、组长带上全名登记。",
+    Intent.LOG_TALK: "没有登记：谈心谈话要由参加的人自己登记。是您谈的，请说“我和……谈了话”。",
+    Intent.LEAVE: "还没有请假：替别人请，请带上名册上的全名再说一遍。",
+    Intent.MUTE: "没有暂停：提醒只能由本人来停。要停您自己的，请说“今天别再提醒我了”。",
+    Intent.REVOKE: "什么也没有撤销：别人的假请本人撤回。是您替他请的，请带上全名，一次说一位。",
+}
+
+
+def for_whom_it_is_told(message: Message) -> Message | Reply:
+    """With his name, where that deed can be entered for a colleague; else nothing is done."""
+    if not _is_read_as_his_own(message):
+        return message
+    by, roster = message.sender, message.roster
+    around = (*roster.named_in(message.text), *roster.members(by.branch, message.today))
+    others = told_of(message.reader.marked(message.text, by, message.at), message.intent, around)
+    if not others:
+        return message
+    names = [one.person.name for one in others if one.person and one.person.branch == by.branch]
+    is_over = message.intent is Intent.CHECK_IN and message.slots.get("date", "~") < str(message.today)
+    if is_over:
+        return Reply(
+            "没有补签：您说的是别的同志。请本人说一声；或由登记那次的同志更正，如“更正：上周五学习某某到了”。"
+        )
+    whose = _whose(message.intent, names) if len(names) == len(others) else None
+    if whose is None:
+        return Reply(_WHAT_TO_DO[message.intent])
+    return replace(message, slots={**message.slots, **whose})
+
+
+def whose_card(message: Message) -> str:
+    """A remark for a card that names nobody, where he has spoken of somebody else."""
+    may_be = _is_read_as_his_own(message) and message.intent not in (Intent.REVOKE, Intent.LOG_TALK)
+    is_in_doubt = may_be and mentions_another(message.reader.marked(message.text, message.sender, message.at))
+    return f"这一条只记在您（{message.sender.name}）名下。" * is_in_doubt
+
+
+def _is_read_as_his_own(message: Message) -> bool:
+    if message.intent not in FOR_ONESELF or len(message.text) <= BARE or message.tap is not None:
+        return False
+    whose = ("by",) if message.intent is Intent.LOG_TALK else ("name", "names", "leave", "item")
+    return (
+        message.alone
+        and not (message.confirmed or message.answers)
+        and message.slots.keys().isdisjoint(whose)
+    )
+
+
+def _whose(deed: Intent, names: list[str]) -> Slots | None:
+    if deed is Intent.CHECK_IN:
+        return {"names": names}
+    if len(names) > 1:
+        return None
+    if deed is Intent.REVOKE:
+        return {"what": "his_leave", "name": names[0]}
+    return {"name": names[0], SHOWN_FIRST: True} if deed in (Intent.MAKE_UP, Intent.LEAVE) else None
