@@ -67,8 +67,9 @@ def _from_a_later_day(
         facts = (("时间", wording.days(since, min(until, since + reminders.LONGEST))),)
         return Proposal("暂停提醒", facts, message.slots, correctable=False)
     before = work.reminded.later_pause(message.sender.account)
-    if before is not None and message.today < before[0] and before[1] + timedelta(days=1) == since:
-        since = before[0]  # it goes on
+    goes_on = before is not None and before[1] + timedelta(days=1) == since
+    if before and goes_on and message.today < before[0] and until - before[0] <= reminders.LONGEST:
+        since = before[0]
     last = reminders.mute_later(work, message.sender, since, until)
     is_replaced = before is not None and message.today < before[0] != since
     instead = f"原定{wording.days(*before)}的暂停由这次代替。" if before and is_replaced else ""

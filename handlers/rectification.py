@@ -8,7 +8,6 @@ from bot import wording
 from bot.affairs import problems, rectification
 from bot.chat import Reply
 from bot.conversation import which_problem
-from bot.conversation.problem_named import by_words, open_ones
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.case import Action, Case, Stage
@@ -47,8 +46,7 @@ def _to_sign(message: Message, work: Work) -> list[Case] | Question:
     """The one that was named; 签收 without a number is said of the list as it came."""
     unsigned = [case for case in work.cases.of_branch(message.sender.branch) if _issued(case)]
     if not message.answers and message.says(DeedCue.SIGNS_FOR_ONE_MATTER):
-        named = by_words(message.said, open_ones(message, work))
-        his = [case for case in named if case in unsigned]
+        his = which_problem.by_its_matter(message, work.cases.of_branch(message.sender.branch), _issued)
         return (
             his
             if his or not unsigned

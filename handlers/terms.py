@@ -14,7 +14,6 @@ from bot.domain.refusal import NotAllowed, NotFound
 from bot.domain.term import Term, ends_on
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
-from bot.language.marking.days import Tense
 from bot.language.marking.deed_cues import DeedCue
 from bot.store.work import Work
 
@@ -100,7 +99,7 @@ def _line(branch: Branch, message: Message, work: Work) -> str:
 def _time_asked_of(message: Message) -> tuple[date, str] | None:
     """By when the terms are to end, and that in words. Soon is by the end of next year."""
     today = message.today
-    span = message.reader.marked(message.said, message.sender, message.at).span(Tense.FUTURE)
+    span = message.time_ahead
     if span is not None and span["to"] > str(today) and message.says(DeedCue.WHOSE_TERM_ENDS):
         last = date.fromisoformat(span["to"])
         return last, f"任期已满或在{wording.full_day(last)}前届满"

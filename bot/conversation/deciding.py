@@ -16,6 +16,7 @@ from bot.conversation.spoken_of import before_his_eyes
 from bot.conversation.which_problem import likest, people_named, pointed_at, short
 from bot.domain.people import Role
 from bot.language.choice.labels import label
+from bot.language.context.pointing import is_too_long
 from bot.language.context.referring import days_ahead
 from bot.language.context.replies import coded_in, problems_in
 from bot.language.context.rulings import refuses_them_all
@@ -37,7 +38,7 @@ from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.items import numbered
 from bot.language.marking.problem_cues import ProblemCue
-from bot.language.marking.said import Said
+from bot.language.marking.said import Said, reading
 from bot.store.work import Work
 
 DECIDES = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.VERIFY_ITEM, Intent.RETURN_ITEM})
@@ -303,6 +304,8 @@ def _put_right(message: Message, first: Reading, said: Said, work: Work) -> Read
     day, numbers = until(said), [str(number) for number in numbered(plainly(said))]
     last = problems.last_step(work, message.sender, message.at - JUST)
     granted = last is not None and extensions.may_put_right(last, message.sender)
+    if not numbers and day is not None and (waits := _asks_for_too_long(message, said, work)):
+        return reading(Intent.APPROVE, what="extension", item={"number": waits, "guessed": True}, until=day)
     if not numbers and said.says(ProblemCue.THE_OTHER_ONE):
         return None
     if not numbers and last is not None and granted and first.intent in _PUTS_RIGHT:
@@ -381,3 +384,13 @@ def before_him(
 def shown_numbers(message: Message, work: Work) -> list[str]:
     """The problems that what was just pushed, or answered, speaks of."""
     return problems_in(before_his_eyes(message, work))
+
+
+def _asks_for_too_long(message: Message, said: Said, work: Work) -> str:
+    """8号太久了, where problem 8 waits for more time: that is no day."""
+    waiting = (
+        one for one in decisions.of(work, message.sender, message.today) if one.matter is Matter.EXTENSION
+    )
+    return next(
+        (one.case.item.number for one in waiting if is_too_long(said.words, one.case.item.number)), ""
+    )

@@ -24,6 +24,7 @@ from bot.language.context import pronouns
 from bot.language.context.among_cards import may_sort
 from bot.language.context.among_many import apart_from_its_quote, own_line
 from bot.language.context.anew import may_stay_with_a_branch
+from bot.language.context.asked_about import with_its_subject
 from bot.language.context.asked_along import Halves, halves
 from bot.language.context.dues_stand import may_tell_of_dues
 from bot.language.context.errands import task_given
@@ -138,7 +139,11 @@ class Listener:
         reader = self.reader(roster)
         text = text if speaker.offices else own_line(text, speaker.name)  # an officer reports the whole list
         point = text if incoming.tap else reader.to_the_point(text, speaker, incoming.at)
-        point = point if incoming.tap else _as_a_known_question(point, speaker, incoming, reader)
+        point = (
+            point
+            if incoming.tap
+            else _as_a_known_question(with_its_subject(point, speaker, roster), speaker, incoming, reader)
+        )
         typed, text = text * (point != text), point
         if incoming.tap is not None or incoming.address.chat:
             return Heard(incoming, roster, speaker, text, self._sense(incoming, speaker, text, reader), typed)

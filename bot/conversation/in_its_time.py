@@ -24,6 +24,7 @@ from bot.language.context.time_named import (
 )
 from bot.language.intents import NONE_OF_THESE, Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.said import Said, reading
 from bot.language.slots.leave import until_when
 from bot.store.work import Work
@@ -165,7 +166,11 @@ def _of_what_he_missed(message: Message, deed: Reading, time: TimeNamed, work: W
 def _of_that_leave(message: Message, deed: Reading, time: TimeNamed, work: Work) -> Understanding | None:
     """Of those that he has asked for, or is to decide on."""
     by, today, name = message.sender, message.today, deed.slots.get("name")
-    if time.days is None or not message.particulars.names("假") or (deed.intent is Intent.REVOKE and name):
+    if (
+        time.days is None
+        or not message.says(DeedCue.NAMES_A_LEAVE)
+        or (deed.intent is Intent.REVOKE and name)
+    ):
         return None
     each = (
         leave.standing(work, by, today - leave.LATELY, today + leave.AHEAD)
@@ -173,7 +178,7 @@ def _of_that_leave(message: Message, deed: Reading, time: TimeNamed, work: Work)
         else [one.leave for one in leave_requests.waiting(work, by, today) if one.person.name == name]
     )
     meant = [one for one in each if time.meets(one.start, one.end)]
-    if each and not meant:
+    if each and not meant and not time.meets(today, today):  # 这周的假 may have been asked for in it
         return noted(f"没有找到{time.words}的这条请假，什么也没有改。请连日子一起再说一遍。")
     if (
         len(meant) == 1 < len(each)

@@ -4,8 +4,17 @@ from dataclasses import replace
 
 from bot.chat import Reply
 from bot.conversation.router import Message
-from bot.language.context.told_of_another import FOR_ONESELF, mentions_another, told_of
-from bot.language.intents import SHOWN_FIRST, Intent, Slots
+from bot.conversation.spoken_of import shown_last
+from bot.language.context.told_of_another import (
+    FOR_ONESELF,
+    PRONOUNS,
+    may_be_of_either,
+    mentions_another,
+    told_of,
+)
+from bot.language.intents import SHOWN_FIRST, WRITES, Intent, Slots
+from bot.language.marking.colleagues import NameSaid
+from bot.store.work import Work
 
 BARE = 3
 """签到: so few characters name nobody."""
@@ -15,20 +24,23 @@ _WHAT_TO_DO = {
     Intent.MAKE_UP: "没有登记：您说的是别的同志。补学请本人说一声，或由书记、支委、组长带上全名登记。",
     Intent.LOG_TALK: "没有登记：谈心谈话要由参加的人自己登记。是您谈的，请说“我和……谈了话”。",
     Intent.LEAVE: "还没有请假：替别人请，请带上名册上的全名再说一遍。",
+    Intent.QUERY_OWN: "不知道您问的是哪一位。请带上名册上的全名再问；问自己的，说“我”就行。",
     Intent.MUTE: "没有暂停：提醒只能由本人来停。要停您自己的，请说“今天别再提醒我了”。",
     Intent.REVOKE: "什么也没有撤销：别人的假请本人撤回。是您替他请的，请带上全名，一次说一位。",
 }
 
 
-def for_whom_it_is_told(message: Message) -> Message | Reply:
+def for_whom_it_is_told(message: Message, work: Work) -> Message | Reply:
     """With his name, where that deed can be entered for a colleague; else nothing is done."""
     if not _is_read_as_his_own(message):
         return message
     by, roster = message.sender, message.roster
     around = (*roster.named_in(message.text), *roster.members(by.branch, message.today))
-    others = told_of(message.reader.marked(message.text, by, message.at), message.intent, around)
+    said = message.reader.marked(message.text, by, message.at)
+    others = [_or_who_was_shown(message, one, work) for one in told_of(said, message.intent, around)]
     if not others:
-        return message
+        is_in_doubt = message.intent in WRITES and may_be_of_either(said)
+        return replace(message, slots={**message.slots, SHOWN_FIRST: True}) if is_in_doubt else message
     names = [one.person.name for one in others if one.person and one.person.branch == by.branch]
     is_over = message.intent is Intent.CHECK_IN and message.slots.get("date", "~") < str(message.today)
     if is_over:
@@ -46,6 +58,13 @@ def whose_card(message: Message) -> str:
     may_be = _is_read_as_his_own(message) and message.intent not in (Intent.REVOKE, Intent.LOG_TALK)
     is_in_doubt = may_be and mentions_another(message.reader.marked(message.text, message.sender, message.at))
     return f"这一条只记在您（{message.sender.name}）名下。" * is_in_doubt
+
+
+def _or_who_was_shown(message: Message, called: NameSaid, work: Work) -> NameSaid:
+    """他 is the colleague with whom our last answer begins."""
+    shown = shown_last(message, work).partition("同志")[0] if called.words in PRONOUNS else ""
+    people = tuple(one for one in message.roster.named_in(shown) if one != message.sender)
+    return NameSaid(called.words, people) if people else called
 
 
 def _is_read_as_his_own(message: Message) -> bool:

@@ -15,6 +15,7 @@ from bot.language.context.particulars import Particulars
 from bot.language.exactly.relaying import to_pass_on
 from bot.language.intents import SAID, Choice, Intent, PartSaid, Reading, Slots
 from bot.language.marking.cues import Shade
+from bot.language.marking.days import Tense
 from bot.language.slots.cannot_be import not_there_throughout
 from bot.language.understand import Reader
 from bot.store.work import Work
@@ -94,6 +95,11 @@ class Message:
     def circle(self) -> Circle:
         """Of whom a list is wanted."""
         return circle_of(self.reader.marked(self.said, self.sender, self.at))
+
+    @property
+    def time_ahead(self) -> Slots | None:
+        """The period or day that is named, as one that is to come."""
+        return self.reader.marked(self.said, self.sender, self.at).span(Tense.FUTURE)
 
     @property
     def to_pass_on(self) -> str:

@@ -120,7 +120,8 @@ def of_their_branch(message: Message, understanding: Understanding, work: Work) 
     """他们有没有人缺课, 扣分明细: for who looks after other branches, the one that the last answer was about."""
     if not message.sender.roles or not message.says(Cue.OF_THEM) or message.says(Cue.SAYS_WHO):
         return understanding
-    named, own = _shown(message, work), message.sender.branch
+    in_its_words = message.reader.marked(message.text, message.sender, message.at).branch_name(default=False)
+    named, own = in_its_words or _shown(message, work), message.sender.branch
     if (urged := _urged_there(message, understanding, work)) is not None:
         return urged
     if not named or any(one.intent in WRITES for one in understanding.readings):

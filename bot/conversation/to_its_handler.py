@@ -44,7 +44,7 @@ def each_answered(
 def handled(message: Message, work: Work) -> Reply | Proposal | Question:
     if message.intent is Intent.RETURN_ITEM and is_no_reason(str(message.slots.get("note", ""))):
         message = replace(message, slots={name: one for name, one in message.slots.items() if name != "note"})
-    told = for_whom_it_is_told(message)
+    told = for_whom_it_is_told(message, work)
     if isinstance(told, Reply):
         return told
     message = by_what_it_tells(by_its_subject(told, work), work)

@@ -220,14 +220,19 @@ def _by_number(message: Message, work: Work, number: str, fits: Fits) -> Meant |
     if len(fitting) > 1 and not message.confirmed and not _says_number(message.text, number):
         return _which(message, work, fitting)
     candidates = fitting or list(either.values())
-    if not candidates and len(alike := _by_its_matter(message, work, fits)) == 1:
+    if not candidates and len(alike := _by_its_matter_or_term(message, work, fits)) == 1:
         return Meant(alike[0], certain=False, spoken_of=True)  # 展板24号来不及: the number was a day
     if not candidates:
         raise NoSuchItem(f"{number}号" if number.isdecimal() else number)
     return Meant(candidates[0], certain=True)
 
 
-def _by_its_matter(message: Message, work: Work, fits: Fits) -> list[Case]:
+def by_its_matter(message: Message, among: Sequence[Case], fits: Fits) -> list[Case]:
+    """Those that fit, of the open ones whose matter is named."""
+    return list(filter(fits, by_words(message.said, [case for case in among if case.open])))
+
+
+def _by_its_matter_or_term(message: Message, work: Work, fits: Fits) -> list[Case]:
     seen = problems.visible(work, message.sender) if message.intent in _SHOW_A_GUESS else []
     fitting = [case for case in seen if fits(case)]
     its_term = [

@@ -222,3 +222,22 @@ def test_next_year_without_holidays_is_told_to_the_administrator(store: Store, c
     house = House(shipped_standard(), CALENDAR)
     found = store.read_now(lambda work: preview(ALL, work, house, at("12-01", 0), at("12-31", 23), ""))
     assert [item for item in found if item["kind"] == "holidays"] == []  # an office in a branch is no role
+
+
+def test_a_later_pause_is_of_its_own_days(store: Store, clock: StandingClock) -> None:
+    def quiet_days() -> list[int]:
+        return store.run_now(
+            lambda work: [
+                day for day in range(work.today.day, 31) if work.reminded.muted(date(2026, 11, day))
+            ]
+        )
+
+    clock.moment = at("11-16", 9)
+    store.run_now(lambda work: work.reminded.mute_later("m0", date(2026, 11, 23), date(2026, 11, 24)))
+    store.run_now(lambda work: work.reminded.mute("m0", date(2026, 11, 17)))
+    assert quiet_days() == [16, 17, 23, 24]
+    clock.moment = at("11-23", 9)
+    store.run_now(lambda work: work.reminded.mute_later("m0", date(2026, 11, 27), date(2026, 11, 27)))
+    assert quiet_days() == [23, 24, 27]
+    assert store.run_now(lambda work: work.reminded.unmute("m0"))
+    assert quiet_days() == []

@@ -15,6 +15,7 @@ FARTHEST = 90
 """Days: a time that would be further ahead has been."""
 _RESUME = "恢复提醒"
 _HAS_BEGUN = phrase(f"不再提醒您。.*“{_RESUME}”。$")
+_IS_TO_BEGIN = phrase("好的，([0-9]+月[0-9]+日)")
 _ENDS_IT = phrase("(?:取消|撤销|解除|关闭|结束)(?:暂停(?:提醒)?|免打扰)吧?。?")
 _TAKES_IT_BACK = phrase("(?:算了，?)?(?:撤[销回]|不用?暂停了)吧?。?")
 _ANOTHER_END = phrase(f"(?:不对|说错了|还是|，){{0,2}}(?:改成?|延长?|是)?到(?P<end>{DAY}|{PERIOD})吧?。?")
@@ -28,6 +29,7 @@ def of_his_pause(said: Said, shown: str, since: date | None) -> str:
     if _ENDS_IT.fullmatch(said.text) or (has_begun and _TAKES_IT_BACK.fullmatch(said.text)):
         return _RESUME
     if has_begun and (other := _ANOTHER_END.fullmatch(said.text)):
+        begins = "".join(f"从{one}起" for one in _IS_TO_BEGIN.findall(shown))
         return f"{begins}暂停提醒到{said.plain(other['end'])}"
     later = _FROM_THEN_ON.fullmatch(said.text) if since else None
     span = said.part(later["then"]).span(Tense.FUTURE) if later else None
@@ -38,9 +40,9 @@ def of_his_pause(said: Said, shown: str, since: date | None) -> str:
 
 
 _A_TIME = f"(?:{DAY}|{PERIOD})"
-_QUIET = "(?:(?:这段时间|期间|[就都请])*(?:别|不[用要]|暂停|免打扰|提醒(?:暂?停|关)))"
+_QUIET = "(?:(?:这段时间|期间|[就都请也的])*(?:别|不[用要]|暂停|免打扰|提醒(?:暂?停|关)))"
 _BEGINS_LATER = phrase(
-    f"我?从?(?P<first>{_A_TIME})(?:[到至和、~-]{_A_TIME})?(?P<onwards>起|开始)?"
+    f"(?:麻烦|请|我)?从?(?P<first>{_A_TIME})(?:[到至和、~-]{_A_TIME})?(?P<onwards>起|开始)?"
     f"(?:[我要去在]*(?:休.?假|出差|培训|住院|外地|不在)(?:{LENGTH})?[， ](?P<again>{_A_TIME})?)?{_QUIET}"
 )
 
@@ -56,6 +58,6 @@ def from_its_first_day(said: Said, pause: Reading) -> Reading:
     if not 1 < (since - said.today).days <= FARTHEST or (until or "~") < str(since):
         return pause
     length = said.length()
-    if (found["onwards"] or length) and len(re.findall(_A_TIME, said.text)) == 1:
+    if (found["onwards"] or (length and said.names_a_day())) and len(re.findall(_A_TIME, said.text)) == 1:
         until = since + timedelta(days=length.days - 1) if length and length.days else None
     return reading(pause.intent, **{**pause.slots, "from": since, "until": until})

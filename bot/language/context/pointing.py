@@ -167,3 +167,7 @@ def as_lines(text: str) -> str:
 
 def goes_on_to_another_line(note: str) -> bool:
     return _THE_NTH.match(note) is not None
+
+
+def is_too_long(words: str, number: str) -> bool:
+    return re.match(f"{re.escape(number)}号太[久长]", words) is not None

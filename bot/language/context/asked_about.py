@@ -1,0 +1,46 @@
+"""一帆学时够了吗; 方浩他们支部多少分; 民一庭下周有什么安排: of whom it is asked, by the name that the roster has [decision 178].
+
+At the head of a question for a record, words that could be anything elsewhere are that name.
+"""
+
+from bot.domain.people import Branch, Person, Roster
+from bot.language.marking.colleagues import pet_names, split_name
+from bot.language.marking.mood import asks
+from bot.language.phrase import phrase
+
+LONGEST = 24
+_WHEN = "(?:的|今年|[今明昨]天|现在|[上下本这]个?(?:周五?|月|季度)|[0-9]{1,2}月份?|还)*"
+_OF_A_PERSON = phrase(
+    f"(?P<who>[^我，。 ]{{2,4}}?)(?={_WHEN}(?:学时|假批|请[了过]几次假|出勤|签到了|欠|补学|自学了[多几]|志愿服务|[承践评]诺|党费|有(?:什么|啥|哪些)待办))"
+)
+_OF_A_DEPARTMENT = phrase(
+    f"(?P<who>[^我，。 ]{{1,5}}?[庭局室队处科办])(?={_WHEN}(?:有(?:什么|啥)安排|(?:副?书记|..委员|支委都?)[是有]谁|有(?:多少|几[个名])党员|[差缺]哪些会|[出到][勤会]率|谁请假))"
+)
+_HIS_BRANCH = phrase("(?P<who>[^，。 ]{2,4}?)(?:[他她]们|那个|所在的?)党?支部")
+_TO_DO = phrase("还?有(?:什么|啥|哪些)待办")
+
+
+def with_its_subject(text: str, speaker: Person, roster: Roster) -> str:
+    """As it was, where those words fit nobody, or several."""
+    if len(text) > LONGEST or "，" in text:
+        return text
+    if (found := _HIS_BRANCH.match(text)) and len(people := roster.named(found["who"])) == 1:
+        return people[0].branch + text[found.end() :]
+    if (found := _OF_A_PERSON.match(text)) and asks(text) and (who := _called(found["who"], speaker, roster)):
+        return who + _TO_DO.sub("还有啥事没办", text[found.end() :])
+    found = _OF_A_DEPARTMENT.match(text)
+    theirs = [one.name for one in roster.branches if found["who"] in _its_names(one)] if found else []
+    return theirs[0] + text[found.end() :] if found and len(theirs) == 1 else text
+
+
+def _its_names(branch: Branch) -> set[str]:
+    return {one.removesuffix("支部").removesuffix("党") for one in (branch.short_name, branch.department)}
+
+
+def _called(words: str, speaker: Person, roster: Roster) -> str:
+    if people := roster.named(words):
+        is_of_his_branch = any(one.branch == speaker.branch for one in people)
+        return words if is_of_his_branch else f"{words}同志"
+    given = ((one.name, split_name(one.name)[1]) for one in roster.people if one.branch == speaker.branch)
+    fitting = [name for name, his in given if words in (his, *pet_names(his))]
+    return fitting[0] if len(fitting) == 1 else ""
