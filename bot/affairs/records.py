@@ -5,7 +5,7 @@ from datetime import date, datetime, timedelta
 from fractions import Fraction
 
 from bot import wording
-from bot.affairs import leave, own_reminders, plans
+from bot.affairs import leave, plans
 from bot.affairs.house import House
 from bot.affairs.meetings import mark_the_excused
 from bot.affairs.problems import on_roster
@@ -137,8 +137,6 @@ def undo(work: Work, by: Person, entry: OwnRecord) -> None:
         plans.move_back(work, entry.activity)
         if (left := work.records.get(entry.activity.id)) is not None and left.state is State.PLANNED:
             mark_the_excused(work, left)
-        if entry.activity.state is State.REVOKED:
-            own_reminders.follow(work, entry.activity, entry.activity)
     elif entry.activity is not None and _was_only_his_word(work, by, entry.activity):
         work.records.revoke(entry.activity)
     elif entry.activity is not None and entry.activity.state is State.PLANNED:

@@ -7,6 +7,7 @@ from bot.chat import Reply
 from bot.conversation import set_aside, waiting
 from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
+from bot.language.cards.plain_yes import only_acknowledges
 from bot.language.choice.offering import CARDS
 from bot.language.context import recalling
 from bot.language.intents import Intent, Reading, Slots, Understanding
@@ -35,9 +36,8 @@ def _if_meant(
     else:
         said = reader.whole(message.text, message.sender, message.at)
         meant = recalling.calls_back(said, understanding, readings, card.shown)
-        if (
-            meant and waits is not None and waits.shown and not card.question
-        ):  # one that he did not miss: the words are of this one
+        is_of_what_waits = waits is not None and (waits.shown or only_acknowledges(message.text))
+        if meant and is_of_what_waits and not card.question:  # one that he did not miss
             return None
     readings = tuple(map(to_be_shown, readings))
     return (replace(message, intent=readings[0].intent, slots=readings[0].slots), readings) if meant else None

@@ -13,6 +13,7 @@ from bot.domain.people import Role
 from bot.domain.rectification import Item
 from bot.language.cards.card_words import reworded, with_the_right_words
 from bot.language.exactly.gist_slots import is_of_all
+from bot.language.exactly.no_such_branch import unknown_branch
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.cues import Cue
@@ -45,7 +46,9 @@ def at_the_same_branch(message: Message, understanding: Understanding, work: Wor
         )
     if any(one.intent is not Intent.ADD_FINDING or "branch" in one.slots for one in others):
         return None
-    if first.intent is not Intent.ADD_FINDING:
+    if first.intent is not Intent.ADD_FINDING or unknown_branch(
+        message.reader.marked(message.text, message.sender, message.at)
+    ):
         return None
     last = _found_last(message, work)
     branch = first.slots.get("branch") or _of_person(message) or in_hand(message, work)

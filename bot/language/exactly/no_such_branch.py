@@ -25,10 +25,17 @@ def of_no_such_branch(text: str, read: Understanding, marked: Callable[[str], Sa
         or not (only_asks(read) or intents == {Intent.NOTIFY})
     ):
         return read
-    said = marked(text)
-    found = _NUMBERED.search(said.source)
-    if found is None or said.branches.called(found[0].removesuffix("支部").removesuffix("党")):
+    if not (called := unknown_branch(marked(text))):
         return read
     return Understanding(
-        (reading(Intent.WHOAMI, what=NO_SUCH_BRANCH, called=found[0], **{GIST: NO_SUCH_BRANCH}),)
+        (reading(Intent.WHOAMI, what=NO_SUCH_BRANCH, called=called, **{GIST: NO_SUCH_BRANCH}),)
+    )
+
+
+def unknown_branch(said: Said) -> str:
+    found = _NUMBERED.search(said.source)
+    return (
+        found[0]
+        if found and not said.branches.called(found[0].removesuffix("支部").removesuffix("党"))
+        else ""
     )
