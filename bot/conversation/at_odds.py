@@ -6,6 +6,7 @@ from bot.affairs import problems
 from bot.conversation.problem_named import by_words, open_ones
 from bot.conversation.router import Message
 from bot.domain.case import Case
+from bot.domain.people import Role
 from bot.language.context import called_twice
 from bot.language.context.called_twice import ProblemCalled
 from bot.language.intents import WRITES, Intent, Understanding
@@ -13,8 +14,9 @@ from bot.language.slots.fills import OF_ITEMS
 from bot.language.text.likeness import share_in
 from bot.store.work import Work
 
-MOST_TOLD = 3
-_STEPS = (OF_ITEMS & WRITES) | {Intent.APPROVE, Intent.REFUSE}
+MOST_TOLD, A_WORD = 3, 2
+_VERDICTS = frozenset({Intent.APPROVE, Intent.REFUSE})
+_STEPS = (OF_ITEMS & WRITES) | _VERDICTS
 _OF_ONE_BRANCH = _STEPS | {Intent.CANCEL_MEETING, Intent.MOVE_MEETING, Intent.REVOKE}
 _BY_ITS_NUMBER = "请按编号再说一遍。"
 
@@ -31,6 +33,8 @@ def at_odds(message: Message, read: Understanding, work: Work) -> str:
     branch = called.branch if called else called_twice.whose_it_is(said)
     if not by.roles and branch not in ("", by.branch):
         return f"没有办：您说的是{branch}，您只能办{by.branch}的。是本支部的话，不用说支部，再说一遍就行。"
+    if intents <= _VERDICTS and by.roles.isdisjoint((Role.FULL_TIME_DEPUTY, Role.INSPECTOR)):
+        return ""  # he is told who decides
     each = _each_that_is_called(message, called, work) if called else []
     told = "；".join(f"{one.item.branch}{problems.label(one.item)}" for one in each[:MOST_TOLD])
     return f"没有办：您说的和问题清单对不上。清单上是：{told}。{_BY_ITS_NUMBER}" if each else ""
@@ -56,7 +60,8 @@ def _each_that_is_called(message: Message, called: ProblemCalled, work: Work) ->
         return meant
     if not meant or any(share_in(called.matter, f"{one.item.problem} {one.steps[-1].note}") for one in meant):
         return []
-    cases = [one for one in cases if not numbered or one.item.branch == numbered[0].item.branch]
+    if len(called.matter) <= A_WORD:  # 签字 may be said of many
+        cases = [one for one in cases if one.item.branch == meant[0].item.branch]
     others = [one for one in by_words(called.matter, cases) if called.matter in one.item.problem]
     return meant + others if others else []
 

@@ -38,6 +38,7 @@ from bot.conversation.leave_of_others import told_by_their_leader
 from bot.conversation.leave_recalled import only_the_question
 from bot.conversation.leaves_sorted import of_those_described
 from bot.conversation.missed import keep_as_missed
+from bot.conversation.never_the_speakers import instead_of_a_guess
 from bot.conversation.of_a_known_problem import one_problem
 from bot.conversation.problem_named import by_the_list
 from bot.conversation.router import Message, Proposal, Question
@@ -176,6 +177,8 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
     )
     if may_write and (instead := in_doubt.beside_a_card(message, understanding, work)):
         return instead
+    if of_another := instead_of_a_guess(message, understanding, work):
+        return of_another
     readings, asked = _without_a_yes(understanding.readings) or (message.reading,), understanding.asked
     readings = tuple(
         _told_in(message.text, one) if one.intent is Intent.LOG_TERM else one for one in readings

@@ -30,6 +30,7 @@ from bot.language.context.subject.no_deed import only_wants_to_know
 from bot.language.context.swapping import swapped
 from bot.language.context.talk_of_others import as_it_was_held
 from bot.language.context.talked_about import is_of_an_earlier_one, may_be_talked_about, may_not_be_his
+from bot.language.context.time_named import speaks_of_another_time
 from bot.language.context.verdicts import reason, term_granted, term_instead
 from bot.language.context.wavering import LOOKED_AT, Wavers, framed, is_denied, only_makes_sure, wavers
 from bot.language.exactly.put_off import NOT_OUT
@@ -102,6 +103,8 @@ def _is_of_something_else(message: Message) -> bool:
         said = message.reader.marked(message.text, message.sender, message.at)
         if may_be_of_his_work(said, message.intent) or is_easily_mistaken(said, message.reading):
             return True
+        if _takes_the_nearest(message) and speaks_of_another_time(said):
+            return True
         if "from" not in message.slots and said.has_a_framed_day():
             return True
         if any(one.worked_out for one in said.values(DAY)):
@@ -119,6 +122,12 @@ def _is_of_something_else(message: Message) -> bool:
     if message.intent in (Intent.APPROVE, Intent.REFUSE):
         return message.alone and not message.answers and message.says(Cue.THOSE_TWO_BEFORE)
     return message.intent is Intent.LOG_TALK and message.says(ProblemCue.A_LATER_DAY)
+
+
+def _takes_the_nearest(message: Message) -> bool:
+    """For want of a day, its handler does."""
+    of_a_leave = message.intent is Intent.REVOKE and message.says(DeedCue.NAMES_A_LEAVE)
+    return (of_a_leave or message.intent is Intent.MAKE_UP) and "date" not in message.slots
 
 
 def _has_known_words(message: Message, said: Said) -> bool:

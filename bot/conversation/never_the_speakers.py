@@ -12,7 +12,7 @@ from bot.language.context.told_of_another import (
     mentions_another,
     told_of,
 )
-from bot.language.intents import SHOWN_FIRST, WRITES, Intent, Slots
+from bot.language.intents import NONE_OF_THESE, SHOWN_FIRST, WRITES, Intent, Slots, Understanding
 from bot.language.marking.colleagues import NameSaid
 from bot.store.work import Work
 
@@ -51,6 +51,15 @@ def for_whom_it_is_told(message: Message, work: Work) -> Message | Reply:
     if whose is None:
         return Reply(_WHAT_TO_DO[message.intent])
     return replace(message, slots={**message.slots, **whose})
+
+
+def instead_of_a_guess(message: Message, guess: Understanding, work: Work) -> Reply | None:
+    """A button would write it for him, and its tap has none of these words."""
+    first = guess.asked.choices[0].readings if guess.asked and NONE_OF_THESE in guess.asked.choices else ()
+    if len(first) != 1 or first[0].intent not in (Intent.LOG_STUDY, Intent.MUTE):
+        return None
+    told = for_whom_it_is_told(replace(message, intent=first[0].intent, slots=first[0].slots), work)
+    return told if isinstance(told, Reply) else None
 
 
 def whose_card(message: Message) -> str:

@@ -3,7 +3,7 @@
 import re
 from datetime import date, timedelta
 
-from bot.language.intents import Reading
+from bot.language.intents import SHOWN_FIRST, Reading
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days
 from bot.language.marking.marks import DAY, LENGTH, PERIOD
@@ -53,7 +53,11 @@ def from_its_first_day(said: Said, pause: Reading) -> Reading:
     found = _BEGINS_LATER.match(said.text)
     span = said.part(found["again"] or found["first"]).span(Tense.FUTURE) if found else None
     if found is None or span is None:
-        return pause
+        return (
+            Reading(pause.intent, {**pause.slots, SHOWN_FIRST: True})
+            if _opens_with_a_later_time(said)
+            else pause
+        )
     since, until = date.fromisoformat(span["from"]), pause.slots.get("until")
     if not 1 < (since - said.today).days <= FARTHEST or (until or "~") < str(since):
         return pause
@@ -61,3 +65,9 @@ def from_its_first_day(said: Said, pause: Reading) -> Reading:
     if (found["onwards"] or (length and said.names_a_day())) and len(re.findall(_A_TIME, said.text)) == 1:
         until = since + timedelta(days=length.days - 1) if length and length.days else None
     return reading(pause.intent, **{**pause.slots, "from": since, "until": until})
+
+
+def _opens_with_a_later_time(said: Said) -> bool:
+    """In words that are not known: a pause from today on may not be what he wants."""
+    period = said.first(PERIOD) if re.match(f"我?{PERIOD}(?![之以]?前)", said.text) else None
+    return period is not None and period.span(said.today, Tense.FUTURE)[0] > said.today + timedelta(days=1)

@@ -12,7 +12,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _FEAST = "(?:春节|元旦|清明|五一|端午|中秋|国庆)节?"
-_ROUGHLY = f"(?:{_FEAST}|过?年|节)[以之过]?后|过完(?:年|节|{_FEAST})|{_FEAST}期间|(?<!放)[暑寒]假|前一?(?:阵子?|段时间)|月[初中]"
+_ROUGHLY = f"(?:{_FEAST}|过?年|节)[以之过]?后|过完(?:年|节|{_FEAST})|{_FEAST}(?:期间|那.?周)|[春夏秋]天|年初|(?<!放)[暑寒]假|前一?(?:阵子?|段时间)|月[初中]"
 _A_TIME = phrase(f"(?P<period>{PERIOD})+份?(?P<part>的?[上中下]旬|初|[上下]半月)?|{_ROUGHLY}|(?P<day>{DAY})")
 _NAMES_THE_SESSION = phrase(f"我?(?:[落缺欠漏]下?)?(?:的?(?:那.?[次个场])?(?:{EVENT}|请?假|课)|的补学)")
 _TELLS_WHY = phrase("(?!了|.{0,2}的)[^，。 ]{2,12}[，。 ]")
@@ -53,6 +53,14 @@ def time_named(said: Said, deed: Intent) -> TimeNamed | None:
     if is_why and not (deed is Intent.LEAVE and _opens_it(said, found) and is_over is not looks_ahead):
         return None  # 上个月骨折了，学习请假
     return TimeNamed(said.plain(found[0]).rstrip("的"), days, is_why, said.has(_ALL_OF_THEM))
+
+
+def speaks_of_another_time(said: Said) -> bool:
+    """Anywhere in it: of a season, or of a month or more that is not this one."""
+    periods = (one.span(said.today, Tense.PAST) for one in said.values(PERIOD) if one.unit != "week")
+    return any(not first <= said.today <= last for first, last in periods) or bool(
+        re.search(_ROUGHLY, said.words)
+    )
 
 
 def away_from(said: Said) -> date | None:

@@ -28,7 +28,7 @@ _WAYS = {
         Intent.LOG_STUDY: (_TOOK_PART, f"^[给替帮]{_WHO}登?记(?:.?下)?{_BETWEEN}自学"),
         Intent.MAKE_UP: (f"^{_WHO}{_BETWEEN}补[学完了]",),
         Intent.LOG_TALK: (f"^(?!{NAME}[、和跟与]){_WHO}{_BETWEEN}[跟和找与]{NAME}[谈聊]",),
-        Intent.LEAVE: (),
+        Intent.LEAVE: (f"，是{_WHO}请假?，不是我。?$",),
         Intent.QUERY_OWN: (
             f"^(?P<who>[他她]|[小老]{A_SURNAME}|{A_SURNAME}[一-鿿]{{1,2}}?){_BETWEEN}(?:(?<=的)假批|学时[够多有]|请了几次假|出勤怎么样|还欠几次补学|自学了多少)",
         ),
@@ -82,7 +82,9 @@ def _with_every_name(said: Said, people: Iterable[Person]) -> Said:
     return said.part(text)
 
 
-_PASSES_IT_ON = phrase(f"{NAME}让我(?:[说讲报]|登?记).?[下声][，：][^我]*")
+_PASSES_IT_ON = phrase(
+    f"{NAME}让我(?:[说讲报]|登?记).?[下声][，：][^我]*|{NAME}说：.*|我?(?:同事|徒弟)[^我]*"
+)
 
 
 def may_be_of_either(said: Said) -> bool:
