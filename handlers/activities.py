@@ -188,7 +188,11 @@ def _pledging(message: Message, work: Work, on: date, step: PledgeStep) -> Seque
     all_but = told.left_out and not message.particulars.is_only_of_who_has_not
     if not named and told.left_out and not (told.everybody or all_but) and by.name not in told.named:
         return []  # 张明还没评诺 says nothing of the others
-    if told.everybody or (not named and (message.says(Cue.WHOLE_BRANCH) or all_but)):
+    if (
+        told.everybody
+        or EVERYBODY in message.slots
+        or (not named and (message.says(Cue.WHOLE_BRANCH) or all_but))
+    ):
         members = (one for one in message.roster.members(by.branch, on) if not one.is_exempt(on))
         return [one for one in members if told.holds(one)]
     himself = not named or (by.name in told.named and message.says(Cue.HIMSELF_TOO))  # not 我收了张明的承诺书

@@ -97,7 +97,7 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
                 return Reply(f"没有改：{wording.not_expected(one.name for one in spared)}")
             return Reply(f"{what}的记录已经是这样，不用改。{wording.ILLNESS_UNSAID * is_ill}")
         # the record is pinned: what the person confirms is this one, whatever is logged meanwhile
-        note = "".join([*excused, *_reasons(away), *_away_that_day(work, there, record)])
+        note = "".join([*excused, *_reasons(away, change), *_away_that_day(work, there, record)])
         return Proposal(f"更正{what}", _facts(change), {**message.slots, "record": record.id}, note)
     marks = work.records.attendance(record.id)
     change = meetings.amend(work, message.house, message.sender, wanted, away, message.at)
@@ -212,6 +212,9 @@ def _way_back(change: Correction, marks: Sequence[Attendance]) -> Slots:
         slots.setdefault(listed, []).append(
             {"name": name, **reasons.get(name, {})} if listed == "leave" else name
         )
+    for mark, _ in change.reasons:
+        if mark.reason is not None:
+            slots.setdefault("leave", []).append({"name": mark.name, **reasons[mark.name]})
     more = (before.present or 0) - (after.present or 0)
     return {"record": before.id, **slots, as_it_was.MORE_PRESENT: more}
 
@@ -242,9 +245,10 @@ def _away_that_day(work: Work, plan: Activity | None, record: Activity) -> Itera
             yield f"{mark.name}那天记的是{wording.PRESENCE_NAMES[mark.presence]}，改后按到会记；没到的请再更正。"
 
 
-def _reasons(away: Away) -> Iterable[str]:
-    """As far as they may be shown."""
-    named = ((person, wording.REASON_NAMES[why]) for person, why in away.leave if why)
+def _reasons(away: Away, change: Correction) -> Iterable[str]:
+    """As far as they may be shown, and the card has no line for them."""
+    shown = {mark.account for mark, _ in change.reasons}
+    named = ((one, wording.REASON_NAMES[why]) for one, why in away.leave if why and one.account not in shown)
     return (f"{person.name}的事由记为{words}。" for person, words in named if words)
 
 
@@ -277,7 +281,14 @@ def _facts(change: Correction) -> tuple[tuple[str, str], ...]:
             )
             for person, was, becomes in change.people
         ),
+        *((mark.name, _another_reason(why)) for mark, why in change.reasons),
     )
+
+
+def _another_reason(why: Reason) -> str:
+    """An illness is not named."""
+    words = wording.REASON_NAMES[why]
+    return f"请假事由改为{words}" if words else "请假事由改为另一类（不在这里显示）"
 
 
 def _steps(old: Sequence[str], new: Sequence[str]) -> list[tuple[str, str]]:

@@ -140,6 +140,8 @@ def _nobody(message: Message, what: str, work: Work) -> str:
     some = some_of(message, message.sender.branch) if what in OF_MEMBERS else None
     if some is None and what in OF_MEMBERS and message.circle.group not in (None, message.sender.group):
         return "别的小组的同志，由支委或那个组的组长提醒，没有发。"
+    if what == "item" and (names := message.slots.get("names")):
+        return f"{wording.listed(names)}名下没有整改没交的，不用提醒。"
     return f"{some.called if some else ''}没有{_whom(message, what)}，不用提醒。"
 
 

@@ -24,7 +24,7 @@ from bot.domain.activity import (
     StudyEntry,
 )
 from bot.domain.calendar import days
-from bot.domain.ledger import Pledge
+from bot.domain.ledger import SERVICE_NAMES, Pledge
 from bot.domain.measures.outcome import rounded
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
@@ -53,7 +53,7 @@ def own_records(message: Message, work: Work) -> Reply:
     if asked:
         return Reply("\n".join(_request(one) for one in asked), aside=wording.OWN_IN_PRIVATE)
     if first == last and not mine and what != "hours":
-        return Reply(_not_there(message, work, first), aside=wording.OWN_IN_PRIVATE)
+        return Reply(_without_a_session(message, work, first), aside=wording.OWN_IN_PRIVATE)
     if first == last and what == "attendance":
         told = "；".join(_line(activity, mark) for activity, mark in mine)
         return Reply(f"{wording.comrade(message.sender)}，{told}。", aside=wording.OWN_IN_PRIVATE)
@@ -180,6 +180,26 @@ def _span(message: Message, first: date, last: date) -> str:
     if first.year != message.today.year and (first.month, last.month, last.day) == (1, 12, 31):
         return f"{first.year}年您的记录"
     return f"{wording.days(first, last)}您的记录"
+
+
+def _without_a_session(message: Message, work: Work, day: date) -> str:
+    """What else he has done that day is on record all the same."""
+    by = message.sender
+    done = [
+        "，".join(filter(None, (SERVICE_NAMES[one.kind], one.topic)))
+        for one in records.services(work, by, day, day)
+    ]
+    talks = (
+        one for one in work.studies.talks(by.branch, day, day) if by.name in (*one.speakers, *one.partners)
+    )
+    done += ["谈心谈话"] * any(talks) + _alone(message, work, day, day)
+    if not done:
+        return _not_there(message, work, day)
+    told = f"{wording.day_of_week(day)}您已登记：{'；'.join(done)}。"
+    is_of_a_session = (
+        message.says(Cue.CHECK_IN) or message.says(Cue.OF_HIS_STUDY) or "events" in message.slots
+    )
+    return f"{told}\n{_not_there(message, work, day)}" if is_of_a_session else told
 
 
 def _not_there(message: Message, work: Work, day: date) -> str:

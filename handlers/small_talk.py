@@ -22,6 +22,7 @@ from bot.domain.activity import COUNTED, EVENT_NAMES, THERE, Activity, Event, du
 from bot.language.choice.still_to_do import GIVEN_UP, NO_LEAVE_NEEDED, NOT_YET
 from bot.language.context.following import OF_WHAT
 from bot.language.context.particulars import Tone
+from bot.language.exactly.not_to_tell import NOT_TOLD
 from bot.language.exactly.which_branches import NOT_COUNTED
 from bot.language.exactly.word_of_mouth import BY_WORD_OF_MOUTH, PRAISE
 from bot.language.intents import SAID, Intent
@@ -49,6 +50,8 @@ def _by_its_tone(message: Message, work: Work) -> Reply | Proposal:
     tone = message.particulars.tone
     if tone is Tone.POLITE:
         return NOTHING
+    if tone is Tone.CONTENT:
+        return NOTHING if message.address.chat else Reply("好的。")
     if tone is Tone.THANKS:
         return _welcome(message, work)
     if tone is Tone.DENIES:
@@ -296,6 +299,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "by when": _by_when,
     NOTED: lambda message, _work: Reply(message.slots["says"]),
     NOT_HIS_STUDY: _nothing_more("没有登记。自学只记本人说的，请这位同志自己跟我说一声。"),
+    NOT_TOLD: _nothing_more("好的，不转告。"),
     BY_WORD_OF_MOUTH: _nothing_more("好的，不记问题，也不通知支部。"),
     PRAISE: _nothing_more("亮点我这里不记，也没有记成问题。要告诉支部，请说“转告某某：……”。"),
     GIVEN_UP: _nothing_more("好的，没有办，还是原来那样。"),

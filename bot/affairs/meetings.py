@@ -298,7 +298,7 @@ def corrected(work: Work, house: House, by: Person, wanted: Activity, away: Away
     if others and wanted.due == len(due):
         raise NotDue(wording.listed(others))
     change = correction(record, wanted, away, work.records.attendance(record.id))
-    if change.after == record and not change.people:
+    if change.after == record and not change.people and not change.reasons:
         raise NotFound(_no_change())
     return change
 

@@ -227,8 +227,12 @@ def _session_on(work: Work, house: House, by: Person, on: date, event: Event | N
         NotFound
     """
     mine = [(s, mark) for s, mark in work.records.attended(by.account, on, on) if event in (None, s.event)]
+    if missed := next((session for session, mark in mine if mark.presence in AWAY), None):
+        return missed
+    if event is None and mine and work.records.on_day(by.branch, on, Event.FRIDAY_STUDY):
+        return _session_on(work, house, by, on, Event.FRIDAY_STUDY)  # not the lecture that he was at
     if mine:
-        return next((session for session, mark in mine if mark.presence in AWAY), mine[-1][0])
+        return mine[-1][0]
     held = [
         session
         for session in work.records.on_day(by.branch, on)

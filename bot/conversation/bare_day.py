@@ -5,7 +5,7 @@ from datetime import date
 
 from bot.affairs.plans import agenda
 from bot.conversation.router import Message
-from bot.domain.activity import Event
+from bot.domain.activity import Event, State
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said, reading
@@ -37,6 +37,23 @@ def of_the_one_to_come(
     then = {"date": str(ahead), "period": {"from": str(ahead), "to": str(ahead)}}
     now = {name: then.get(name, one) for name, one in slots.items()}
     return replace(alone, readings=(Reading(Intent.QUERY_MISSING, now),)) if now != slots else None
+
+
+def of_the_one_not_held(
+    message: Message, alone: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """22号的支委会取消, said on the 24th: the plan that is still open, where next month's 22nd has none."""
+    if [one.intent for one in alone.readings] not in ([Intent.CANCEL_MEETING], [Intent.MOVE_MEETING]):
+        return None
+    (told,), branch, past = alone.readings, message.sender.branch, said.glance(Tense.PAST)
+    if past is None or not {"date", "event"} <= told.slots.keys() or "branch" in told.slots:
+        return None
+    ahead, event = date.fromisoformat(told.slots["date"]), Event(told.slots["event"])
+    if past.day != ahead.day or past >= ahead or _has_one(message, ahead, event, work):
+        return None
+    if not any(one.state is State.PLANNED for one in work.records.on_day(branch, past, event)):
+        return None
+    return replace(alone, readings=(Reading(told.intent, {**told.slots, "date": str(past)}),))
 
 
 def _has_one(message: Message, on: date, event: Event, work: Work) -> bool:

@@ -27,6 +27,7 @@ from bot.language.context.following import names_only
 from bot.language.context.pointing import may_be_problems
 from bot.language.context.replies import is_a_card
 from bot.language.context.verdicts import gives_time, verdict
+from bot.language.exactly.not_to_tell import calls_it_off
 from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import (
     NONE_OF_THESE,
@@ -61,6 +62,8 @@ def as_known(
     if said.says(Cue.CANCELS_AND_COMPLAINS) or (
         replaces and said.says(Cue.LEAVE_IT_ALONE) and said.says(Cue.SLIPPED)
     ):
+        return Settled(Settles.CANCEL)
+    if all(calls_it_off(said, one) for one in waits.readings):
         return Settled(Settles.CANCEL)
     if waits.readings[0].intent is Intent.LOG_MEETING and said.says(Cue.ASKS_HOW_IT_IS_DOWN):
         return Settled(Settles.AMEND, waits.readings, Asked(waits.question))  # the card is the answer

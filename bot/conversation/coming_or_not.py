@@ -4,6 +4,7 @@ from bot.affairs.plans import agenda
 from bot.affairs.today import on_now
 from bot.conversation.router import Message
 from bot.language.intents import Asked, Intent, Reading, Understanding
+from bot.language.marking import away
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import NAME
@@ -18,6 +19,8 @@ def coming_or_not(
 ) -> Understanding | None:
     if _has_come_after_all(message, understanding, said, work):
         return Understanding((Reading(Intent.CHECK_IN),))
+    if away.keeps_him_no_more(said.text):  # a leave that stands is then offered to be taken back
+        return Understanding((Reading(Intent.OTHER, {"kind": "will come"}),))
     return _busy_that_day(message, understanding, said, work)
 
 

@@ -133,7 +133,7 @@ class InARow:
         said = self.message.reader.marked(self.message.text, self.message.sender, self.message.at)
         rest, alone = self._alone(yes.rest)
         deed = waiting.waits(self.pending).readings[0].intent
-        if yes.firm and deed is Intent.GRADE and _says_he_is_through(alone):
+        if _says_he_is_through(alone) and (deed is Intent.ADD_FINDING or (yes.firm and deed is Intent.GRADE)):
             return Rest.A_MATTER
         if not yes.turns and (
             has_second_thoughts(said, deed) or has_a_reservation(said, waiting.waits(self.pending))

@@ -49,6 +49,9 @@ def _in_hand(turn: Utterance) -> Leave | None:
     is_named, changes = names_the_leave(said), new_bounds.speaks_of_a_change(said)
     if not stretches or not (is_named or changes):
         return None  # 这次是去北京，23号开庭 only tells of the days away
+    running = [one for one in stretches if one.start <= today]
+    if running and new_bounds.back_only_on(said) is not None:
+        return running[0]
     last = max(stretches, key=lambda one: one.id)
     shown = (
         one.text

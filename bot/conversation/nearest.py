@@ -1,10 +1,13 @@
 """7号为啥延, 方浩什么事由: what is not understood may still name a problem or a request, and how that stands tells most [decision 48]."""
 
+from collections.abc import Sequence
+
 from bot.affairs import leave_requests
 from bot.chat import Reply
 from bot.conversation import own_leave, problem_named
 from bot.conversation.on_his_mind import all_of_it, on_his_mind
 from bot.conversation.router import Message
+from bot.domain.case import Case
 from bot.language.choice.offering import only_asks
 from bot.language.context import replies
 from bot.language.context.plainly import CLAUSE
@@ -104,6 +107,8 @@ def _of_problems(message: Message, said: Said, work: Work) -> list[Reading]:
     of_a_session = said.says(Cue.LEAVE) or said.says(Cue.OF_HIS_STUDY)
     if of_a_session and not said.says(ProblemCue.OF_PROBLEMS):
         return []
+    if not (said.says(ProblemCue.OF_PROBLEMS) or _may_be_called_so(message, said, cases)):
+        cases = []
     if not cases and said.says(Cue.OVERDUE) and message.sender.roles:
         return [Reading(Intent.QUERY_ITEMS, {"state": "overdue"})]
     if not cases and said.says(ProblemCue.EXTENSION) and not said.says(Cue.IS_IT_POSSIBLE):
@@ -115,6 +120,12 @@ def _of_problems(message: Message, said: Said, work: Work) -> list[Reading]:
     if len(cases) > MOST:
         return []
     return [problem_named.how_it_stands(one) for one in cases]
+
+
+def _may_be_called_so(message: Message, said: Said, cases: Sequence[Case]) -> bool:
+    """One of its words does for who has to do with problems, unless he speaks of people."""
+    deals_with_them = message.sender.offices or message.sender.roles
+    return bool(problem_named.by_number(said, cases) or (deals_with_them and not said.known()))
 
 
 def _asks(said: Said) -> bool:

@@ -3,7 +3,7 @@
 from bot.conversation import waiting
 from bot.conversation.hearing import MustWrite
 from bot.conversation.router import Message
-from bot.language.cards.choosing import offered
+from bot.language.cards.choosing import by_its_place, offered
 from bot.language.intents import Intent
 from bot.language.marking import mood
 from bot.store.pendings import Pending
@@ -15,6 +15,13 @@ _MAY_BE_A_PIECE = frozenset({Intent.HELP, Intent.QUERY_RULE})
 def is_offered(message: Message, pending: Pending | None) -> bool:
     """The label of a button, typed: on some platforms a tap is nothing else."""
     return pending is not None and offered(message.text, waiting.waits(pending)) is not None
+
+
+def points_at_one(message: Message, pending: Pending | None) -> bool:
+    """头一个: by its label, or by where it stands."""
+    return is_offered(message, pending) or (
+        pending is not None and by_its_place(message.text, waiting.waits(pending)) is not None
+    )
 
 
 def is_of_what_waits(message: Message, before: str, work: Work, *, may_write: bool) -> bool:

@@ -5,10 +5,11 @@ from datetime import datetime
 from bot.conversation import waiting
 from bot.conversation.router import Message
 from bot.language.cards.whole_matter import is_whole_by_itself
-from bot.language.intents import Intent, Understanding, Waiting
+from bot.language.intents import WRITES, Intent, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
+from bot.language.slots.fills import OF_ITEMS
 from bot.language.slots.nudging import WORDS
 
 
@@ -17,22 +18,24 @@ def is_of_something_else(
 ) -> bool:
     return (
         all(is_whole_by_itself(said, alone, card) for card in waits.readings)
-        or _is_another_hand_in(alone, said, waits)
+        or _is_of_another_problem(alone, said, waits)
         or _is_of_a_measure(said, waits)
         or _is_of_no_message(message, said, waits, shown_at)
     )
 
 
-def _is_another_hand_in(alone: Understanding, said: Said, waits: Waiting) -> bool:
-    """1号整改完成了，王芳已经补学: it does not get what was said of 2号."""
+def _is_of_another_problem(alone: Understanding, said: Said, waits: Waiting) -> bool:
+    """1号整改完成了，王芳已经补学; 1号叫李娜跟进: it does not get what was said of 2号."""
     (card, *others), (told, *_) = waits.readings, alone.readings or waits.readings
     both = card.intent is told.intent is Intent.SUBMIT_ITEM and all(
         "note" in one.slots for one in (card, told)
     )
+    is_another_step = card.intent is not told.intent and {card.intent, told.intent} <= OF_ITEMS & WRITES
     is_another = isinstance(told.slots.get("item"), int) and str(told.slots["item"]) != str(
         card.slots.get("item")
     )
-    return both and not others and is_another and alone.asked is None and not said.says(Cue.SLIPPED)
+    is_plain = alone.asked is None and not said.says(Cue.SLIPPED)
+    return (both or is_another_step) and not others and is_another and is_plain
 
 
 def _is_of_a_measure(said: Said, waits: Waiting) -> bool:

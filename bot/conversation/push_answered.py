@@ -88,6 +88,8 @@ def of_the_push(message: Message, read: Understanding, work: Work) -> Understand
     if pushes.asks_of_another_matter(said, pushed):
         return None
     it = Answering(message, said, pushed, pushes.stance(said, demand), work)
+    if demand is Demand.WORDS and _is_not_of_the_notice(it, first):
+        return None
     if (
         demand is Demand.WORDS
         and first.intent in OF_ITEMS & WRITES
@@ -107,6 +109,15 @@ def of_the_push(message: Message, read: Understanding, work: Work) -> Understand
     if demand is Demand.VERDICT and _has_its_own_subject(it, first):
         return None
     return _ANSWERS[demand](it) if is_open or _is_misread(it, demand, read) else None
+
+
+def _is_not_of_the_notice(it: Answering, read: Reading) -> bool:
+    """Somebody's words make nothing an answer to them that is of a meeting, a duty or a study which they do not name."""
+    said, notice = it.said, it.marked
+    has_studied = read.intent in (Intent.MAKE_UP, Intent.LOG_STUDY) and pushes.tells_of_study(said, notice)
+    of_a_meeting = said.event_code() is not None and said.event_code() != notice.event_code()
+    of_a_duty = said.indicator() is not None and not pushes.speaks_of(said, notice)
+    return has_studied or (it.stance is Stance.HOW and (of_a_meeting or of_a_duty))
 
 
 def _has_its_own_subject(it: Answering, read: Reading) -> bool:

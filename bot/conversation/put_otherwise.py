@@ -38,6 +38,7 @@ from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said, reading
 from bot.language.slots.activities import kind_named, names_a_service
 from bot.language.slots.pledging import STEP, step_named
+from bot.language.slots.service_words import topic_instead
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
@@ -54,6 +55,8 @@ def put_otherwise(
         return named
     if (same := _of_the_same_kind(message, understanding, said, work)) is not None:
         return same
+    if (retitled := _with_another_topic(message, said, work)) is not None:
+        return retitled
     if not said.says(Cue.PUTS_RIGHT) and not said.says(Cue.ONE_MORE_OF_THEM):
         return None
     own = _named(message, said, work) or work.own.last(message.sender.account, message.at - JUST)
@@ -75,6 +78,17 @@ def put_otherwise(
     return _for_some_of_them(said, before, now.readings[0]) or Understanding(
         (shown_in_its_place(now.readings[0], own),)
     )
+
+
+def _with_another_topic(message: Message, said: Said, work: Work) -> Understanding | None:
+    may_be = said.says(Cue.PUTS_RIGHT) and not said.asks
+    own = work.own.last(message.sender.account, message.at - JUST) if may_be else None
+    is_a_service = own is not None and any(isinstance(one, Service) for one in own.books)
+    before = _as_told(own, work) if own is not None and is_a_service else None
+    topic = topic_instead(said.text, before.slots.get("topic", "")) if before is not None else ""
+    if own is None or before is None or not topic:
+        return None
+    return Understanding((shown_in_its_place(Reading(before.intent, {**before.slots, "topic": topic}), own),))
 
 
 def _for_some_of_them(said: Said, before: Reading, now: Reading) -> Understanding | None:

@@ -296,6 +296,7 @@ def takes_back(message: Message, work: Work) -> bool:
     return (
         message.intent is Intent.CANCEL
         and message.tap is None
+        and not message.says(Cue.GIVES_UP_CHANGING)
         and (
             last_own(message, work, JUST) is not None
             or is_own_reminder(shown_before_the_notice(message, work))

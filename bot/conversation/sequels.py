@@ -141,6 +141,8 @@ def _needed(message: Message, read: Understanding) -> float | None:
         message.says(Cue.MARKED_ABSENT) or message.says(Cue.WHETHER_SIGNED_IN)
     ):
         return None
+    if first.slots.get(GIST) == "notice_sent" and message.says(Cue.ANNOUNCES) and read.sure is Sure.QUITE:
+        return None  # that the plan stands does not tell whether people know of it
     if first.intent is Intent.QUERY_REMINDERS and message.says(Cue.JUST_SENT):
         return AT_A_LOSS
     if first.intent is Intent.PLAN_ITEM and "note" in first.slots and message.says(ProblemCue.MEASURES):

@@ -38,16 +38,24 @@ def keep(message: Message, work: Work, card: Pending, *, pushed: bool = False) -
     Args:
         pushed: he did not want it gone, and hears of it once the other matter is settled.
     """
-    lapsed = card.expires_at <= message.at
-    is_such = all(
-        _is_shown_again(one, lapsed=lapsed) or (pushed and _is_a_step(one)) for one in card.readings
-    )
-    if not card.shown or not is_such:
+    if not can_come_back(card, lapsed=card.expires_at <= message.at, pushed=pushed):
         return False
     reminder = f"前面的“{card.shown}”还没有登记。{HOW}" if pushed else ""
     kept = replace(card, question=reminder, fills=_PUSHED * pushed, asked_at=message.at)
     _pile_up(message, work, [kept, *(one for one in cards(message, work) if one.fills == _PUSHED)])
     return True
+
+
+def can_come_back(card: Pending, *, lapsed: bool, pushed: bool = False) -> bool:
+    return bool(card.shown) and all(
+        _is_shown_again(one, lapsed=lapsed) or (pushed and _is_a_step(one)) for one in card.readings
+    )
+
+
+def remind_later(message: Message, work: Work, kept: Pending, reminder: str) -> None:
+    """Of one of the cards, when what waits now is settled."""
+    others = [one for one in cards(message, work) if one != kept]
+    _pile_up(message, work, [replace(kept, question=reminder), *others])
 
 
 def keep_cancelled(message: Message, work: Work, cancelled: Pending) -> bool:
@@ -114,11 +122,11 @@ def once_more(message: Message, card: Reply) -> Reply:
 
 def _is_shown_again(kept: Mapping[str, Any], *, lapsed: bool) -> bool:
     intent = Intent(kept["intent"])
-    if intent in (Intent.LEAVE, Intent.REVOKE):
+    if intent in (Intent.LEAVE, Intent.REVOKE, Intent.PLAN_ITEM):
         return lapsed
     if intent in (*_TOLD_OF_HIMSELF, Intent.SUBMIT_ITEM) and SHOWN_FIRST in kept["slots"]:
         return True
-    return intent in CARDS - {Intent.PLAN_ITEM} or (intent is Intent.MAKE_UP and "name" in kept["slots"])
+    return intent in CARDS or (intent is Intent.MAKE_UP and "name" in kept["slots"])
 
 
 def _is_a_step(kept: Mapping[str, Any]) -> bool:

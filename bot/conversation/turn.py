@@ -62,12 +62,12 @@ from bot.conversation.hearing import Heard, Listener, MustWrite, Sense, unread
 from bot.conversation.in_a_row import InARow
 from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
-from bot.conversation.lapsing import YES_OR_NO, not_lapsed
+from bot.conversation.lapsing import YES_OR_NO, not_lapsed, unnoticed, with_word_of
 from bot.conversation.leave_ruled import relents
 from bot.conversation.leaves_sorted import with_those_on_the_card
 from bot.conversation.misunderstood import Misunderstood
 from bot.conversation.no_answer import second_thought
-from bot.conversation.no_question import is_of_what_waits, is_offered
+from bot.conversation.no_question import is_of_what_waits, is_offered, points_at_one
 from bot.conversation.put_off import at_another_moment, not_out_yet
 from bot.conversation.redrafting import with_other_words
 from bot.conversation.router import Message, Router
@@ -87,6 +87,7 @@ from bot.language.intents import (
     Settles,
     Understanding,
 )
+from bot.language.marking.cues import Cue
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
@@ -135,7 +136,16 @@ class Dialogue:
         if not heard.text and incoming.attachment is None:
             return NOTHING
         work.acting(actor=speaker.account, source=incoming.address.platform, message_id=incoming.id)
-        message = self._message(heard, speaker)
+        message, noted = self._message(heard, speaker), work.audit.noted
+        lapsed = unnoticed(message, work)
+        if lapsed is not None and not may_write:
+            raise MustWrite
+        reply = self._reply(heard, message, work, may_write=may_write)
+        if lapsed is None:
+            return reply
+        return with_word_of(lapsed, message, reply, work, wrote=work.audit.noted > noted)
+
+    def _reply(self, heard: Heard, message: Message, work: Work, *, may_write: bool) -> Reply:
         try:
             if heard.sense.plain and waiting.current(message, work) is None:
                 with work.savepoint():
@@ -149,7 +159,7 @@ class Dialogue:
             is_plain = heard.sense.only_reads and not self._leans(heard, work)
             if is_plain and not is_of_what_waits(message, before, work, may_write=may_write):
                 reply = own_matter(message, heard.sense.understanding, work, may_write=may_write)
-                return inviting(reply, message, work) if incoming.event == ENTERED else reply
+                return inviting(reply, message, work) if heard.incoming.event == ENTERED else reply
             if not may_write:
                 raise MustWrite
             usual = partial(self._at_its_best, message, heard.sense, before, work)
@@ -280,8 +290,12 @@ class Dialogue:
             and message.intent in YES_OR_NO
             and not (takes_back(message, work) or relents(message, work))
         ):
+            if message.says(Cue.GIVES_UP_CHANGING):
+                return Reply("好的，还是原来那样。")
             raise NothingPending
-        new = sense.goes_on and not is_offered(message, pending) and not has_turned_to_another(message, work)
+        new = (
+            sense.goes_on and not points_at_one(message, pending) and not has_turned_to_another(message, work)
+        )
         goes_on = last_question.continued(message, pending, work, reader) if new else None
         if goes_on is not None:
             message, understanding, pending = goes_on, Understanding((goes_on.reading,)), None

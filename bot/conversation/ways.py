@@ -30,7 +30,7 @@ from bot.conversation.as_file import another_file
 from bot.conversation.as_it_was import correction_taken_back
 from bot.conversation.away_from_one_held import as_reports
 from bot.conversation.away_today import on_leave_from_it
-from bot.conversation.bare_day import its_plan_instead, of_the_one_to_come
+from bot.conversation.bare_day import its_plan_instead, of_the_one_not_held, of_the_one_to_come
 from bot.conversation.branch_in_hand import asked_of_it, on_his_round, to_their_secretary
 from bot.conversation.decider_urged import to_decide_it, to_grant_leave
 from bot.conversation.draw_over import of_the_draw
@@ -108,6 +108,7 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     another_file,
     of_the_one_to_come,
+    of_the_one_not_held,
     _however_read(within_its_topic),
     as_reports,
     as_it_is_begun,

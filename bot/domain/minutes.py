@@ -76,13 +76,14 @@ def completed(roster: Roster, meeting: Activity, away: Away) -> Minutes:
 class Correction:
     """What changes in a record: the meeting, and people's presence as (name, as it was, as it is).
 
-    `returned` are the marks of those who were there after all.
+    `returned` are the marks of those who were there after all; `reasons` has who stays on leave, for another reason.
     """
 
     before: Activity
     after: Activity
     people: tuple[tuple[str, Presence, Presence], ...]
     returned: tuple[Attendance, ...]
+    reasons: tuple[tuple[Attendance, Reason], ...] = ()
 
 
 def correction(record: Activity, wanted: Activity, away: Away, marks: Sequence[Attendance]) -> Correction:
@@ -107,7 +108,10 @@ def correction(record: Activity, wanted: Activity, away: Away, marks: Sequence[A
         after = _recounted(
             after, away, marks, sum(one.presence not in THERE and one.account in came | late for one in marks)
         )
-    return Correction(record, after, people, returned)
+    why = {person.account: reason for person, reason in away.leave if reason is not None}
+    on_leave = (mark for mark in marks if mark.presence is Presence.ON_LEAVE and mark.account in why)
+    reasons = tuple((mark, why[mark.account]) for mark in on_leave if mark.reason is not why[mark.account])
+    return Correction(record, after, people, returned, reasons)
 
 
 def _checked(activity: Activity) -> Activity:

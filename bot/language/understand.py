@@ -75,6 +75,7 @@ from bot.language.text.courtesy import without_courtesy
 from bot.language.text.misheard import as_meant
 from bot.language.text.normalise import as_restarted, clean, without_pictures
 from bot.language.text.secrecy import must_not_enter
+from bot.language.text.shorthand import written_out
 from bot.language.text.tables import as_sentences
 from bot.language.weighed.dictation import as_dictated, with_its_pauses
 from bot.language.weighed.matters import Weigh, matters
@@ -349,7 +350,7 @@ class Reader:
         return str(named.pop()) if len(named) == 1 else ""
 
     def _marked(self, plain: str, speaker: Person, at: datetime, marks: Marks) -> Said:
-        source = text = as_meant(as_restarted(plain), self._people.covers)
+        source = text = as_meant(written_out(as_restarted(plain)), self._people.covers)
         text = self._people.mark_exact(text, speaker, marks, self._spoken_of(text) if speaker.roles else "")
         text = self._branches.mark(text, marks)
         text = self._branches.mark_bare(text, marks) if speaker.roles else text

@@ -96,3 +96,49 @@ def test_title_and_place_are_whole(frame: str, place: str, title: str) -> None:
 )
 def test_what_only_looks_like_such_parts_stays_as_it_is(text: str) -> None:
     assert reader().marked(text, roster().named("张华")[0], THURSDAY).words == text
+
+
+DEEDS = (
+    "和张明谈了话",
+    "自学党章两小时",
+    "去社区做志愿服务两小时",
+    "交了承诺书",
+    "支委会全到",
+    "上党课，全到",
+)
+
+
+@pytest.mark.parametrize("deed", DEEDS)
+def test_a_day_that_is_jotted_down_is_not_today(deed: str) -> None:
+    days = ("9号", "12.9", "12-9", "12/9", "12·9", "1209", "26.12.9")
+    told = [f"{day}{between}{deed}" for day in days for between in ("", " ", "，", "已", "下午")]
+    assert [one for one in told if slots_of(one).get("date") != "2026-12-09"] == []
+
+
+@pytest.mark.parametrize(
+    "days", ["12.21-25", "12/21-25", "12.21-25号", "12月21-25", "下周一至五", "下周一至周五"]
+)
+def test_a_stretch_that_is_jotted_down_has_both_its_ends(days: str) -> None:
+    for told in (f"{days}出差，请假", f"我{days}休年假，请个假"):
+        assert (slots_of(told).get("from"), slots_of(told).get("to")) == ("2026-12-21", "2026-12-25")
+
+
+@pytest.mark.parametrize(
+    ("told", "slot", "value"),
+    [
+        ("下周二下午3.30开支委会", "time", "15:30"),
+        ("下周二15.30开支委会", "time", "15:30"),
+        ("下周二3pm开支委会", "time", "15:00"),
+        ("昨天自学党章2 小时", "minutes", 120),
+        ("昨天自学党章1h30m", "minutes", 90),
+        ("2026.11党费收齐了", "period", {"from": "2026-11-01", "to": "2026-11-30"}),
+        ("三支部问题：台账不全，1.5之前整改", "due_on", "2027-01-05"),
+        # and what only looks so
+        ("1.5小时自学党章", "date", "2026-12-17"),
+        ("0305会议室开了支委会，全到", "date", "2026-12-17"),
+        ("三支部C04给1.5分", "points", 1.5),
+        ("通知大家：12.21-25交材料", "words", "12.21-25交材料"),
+    ],
+)
+def test_figures_are_read_as_they_are_meant(told: str, slot: str, value: object) -> None:
+    assert slots_of(told).get(slot) == value

@@ -202,10 +202,17 @@ _ALL_WENT = phrase(
 )
 
 
+_OF_ALL = phrase(
+    f"{_WELL}(?:不[是止只光]是?我(?:{NUMBER}个?人|自己)?[， ]?)?是?(?:全体|所有|全部|全支部)(?:党员|同志|人)?{_END}"
+)
+
+
 def _of_a_service(said: Said, card: Reading) -> Values:
     """为群众提供了法律咨询; 全体参加: as its card invites him to say."""
-    if card.intent is not Intent.LOG_ACTIVITY or card.slots.get("activity") == "pioneer_pledge":
+    if card.intent is not Intent.LOG_ACTIVITY:
         return {}
+    if card.slots.get("activity") == "pioneer_pledge":
+        return {PEOPLE: None, EVERYBODY: True} if _OF_ALL.fullmatch(said.text) else {}
     if _SERVED.fullmatch(said.words) and said.says(Cue.FOR_THE_PUBLIC):
         return {"for_public": True}
     of_those_named = PEOPLE in card.slots and "全" not in said.words

@@ -28,6 +28,7 @@ from bot.language.marking.marks import (
 )
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.nudging import WORDS
 
 _CLAUSE = phrase("[^，。；！？~… ]+")
 _IS_RIGHT = phrase(
@@ -248,6 +249,17 @@ _SEND_IT_SO = phrase(f"{_SOFT}[， ]?那?[先就]?这[么样][发办定登记]�
 _AWAY_WITH_IT = phrase(f"(?:{_SOFT}[， ]?(?:取消|删[掉除]?|去掉)|删[掉除]?|去掉)[了吧。]*")
 
 
+_PASS_IT_ON = phrase(
+    f"也?{_SOFT}[， ]?那?就?[你您]?(?:[帮替]我)?(?:发(?:出去|给[他她])?|转告?给?[他她]?|(?:告诉|问.?下|问问)[他她]|[跟和][他她][说讲](?:.?[声下])?){_LITTLE}*。?"
+)
+
+
+def _has_it_passed_on(said: Said, waiting: Waiting) -> bool:
+    """行，那你帮我问下她, of words that wait to go out."""
+    has_words = all(WORDS in one.slots for one in waiting.readings)
+    return has_words and _PASS_IT_ON.fullmatch(said.words) is not None
+
+
 def lets_it_pass(said: Said) -> bool:
     """行吧先这么发吧"""
     return _SEND_IT_SO.fullmatch(said.words) is not None
@@ -295,7 +307,7 @@ def is_a_yes_to_this_card(said: Said, waiting: Waiting) -> bool:
     return (
         _AWAY_WITH_IT.fullmatch(said.words) is not None
         if drops_a_reminder
-        else lets_it_pass(said) or _names_it_and_agrees(said, waiting)
+        else lets_it_pass(said) or _has_it_passed_on(said, waiting) or _names_it_and_agrees(said, waiting)
     )
 
 

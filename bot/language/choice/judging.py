@@ -43,6 +43,7 @@ _WHO_CAME = phrase("(?<![我安])全[到勤]|[应实]到|到齐")
 """A study with its attendance is a meeting [talk 12]."""
 _WHO_DID_NOT = phrase(f"(?<![跟和向找]){NAME}(?:出差|开庭|公务)?(?:请假|缺席)")
 """So it is where an officer tells who was away; a member only mentions it."""
+_CHAIRED_WITHOUT_SOMEBODY = phrase(f"^(?=.*(?:我|{NAME})(?:主持|领学)).*{NAME}(?:没[来到]|缺席|请假)")
 _FOR_THEM = phrase(f"[代替帮给]{NAME}[^，。：]{{0,10}}请个?假")
 """Of a day to come it is leave, however many are named."""
 _HOW_THE_DUES_STAND = phrase("^[^，。：齐完了]{0,14}党费的?[收缴交纳]{0,2}情况。?$")
@@ -71,6 +72,8 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         weights = {**weights, **named}
     if is_not_there(said.words):
         weights = _without(Intent.CHECK_IN, weights)
+    if away.keeps_him_no_more(said.text):
+        weights = _without(Intent.LEAVE, weights)
     if said.speaker.offices and _LOGGED_LATE.fullmatch(said.text):
         weights = _as_one(Intent.LOG_MEETING, Intent.MAKE_UP, weights)
     if said.speaker.offices and _WAS_CONVENED.match(said.text):
@@ -100,7 +103,7 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         )  # without an hour nothing is announced
     if _only_sets_a_day(said):
         weights = _as_one(Intent.PLAN_MEETING, Intent.LOG_MEETING, weights)
-    elif weights[Intent.LOG_MEETING] >= ENOUGH and said.event() is not None and _tells_who_came(said):
+    elif weights[Intent.LOG_MEETING] >= ENOUGH and _tells_who_came(said):
         weights = _as_one(Intent.LOG_MEETING, Intent.LOG_STUDY, weights)
     if said.has(_FOR_THEM) and (said.glance(Tense.FUTURE) or said.today) > said.today:
         weights = _as_one(Intent.LEAVE, Intent.LOG_MEETING, weights)
@@ -172,6 +175,9 @@ def _cannot_be(said: Said, parted: list[Reading], whole: list[Reading]) -> bool:
 
 
 def _tells_who_came(said: Said) -> bool:
+    """Of a meeting that is named, or that somebody has chaired."""
+    if said.event() is None:
+        return bool(said.speaker.offices) and said.has(_CHAIRED_WITHOUT_SOMEBODY)
     return said.has(_WHO_CAME) or (bool(said.speaker.offices) and said.has(_WHO_DID_NOT))
 
 

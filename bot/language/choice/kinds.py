@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from bot.language.marking.mood import denies, forwarded, of_other_business, supposes
 from bot.language.phrase import phrase
 from bot.language.slots.study import praises
+from bot.language.text.closing import only_closes
 from bot.language.weighed.talk import is_polite
 
 SHORT = 24
@@ -102,4 +103,4 @@ def leaves_early(words: str) -> bool:
 
 def is_talk(text: str) -> bool:
     """What is answered for what it is, though nothing is recorded: thanks, a denial, somebody else's words, praise."""
-    return any(known(text) for known in (is_polite, denies, forwarded, supposes, praises))
+    return any(known(text) for known in (is_polite, only_closes, denies, forwarded, supposes, praises))

@@ -30,7 +30,7 @@ _NOT_OF_A_PART = phrase(
 )
 """取消第二个议题: the meeting is held all the same."""
 _WANTS_QUIET = phrase("^(?![^，。]*(?:别|不要|不能)(?:[漏忘停关断]|提醒(?:错|大家|他们))[^，。]*。?$)")
-_MAY_BE_DUES = phrase("[费缴钱]|^(?!.*(?:笔记|心得|材料|整改|问题|台账|总结|照片))")
+_MAY_BE_DUES = phrase("[费缴钱]|^(?!.*(?:笔记|心得|材料|整改|问题|台账|总结|照片|[承践评]诺))")
 
 OWN_WORDS: Mapping[str, OwnWords] = {
     Intent.CHECK_IN: OwnWords(
@@ -161,7 +161,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "short_of_hours": OwnWords(unless_clear=phrase("学时|小时|课时|钟头|时长|时间|学[够满得]|32|56")),
     "own_service": OwnWords(
         phrase(
-            "^(?!.*(?:[给帮][我俺].?记上(?!了?[吗没])|(?:^|[， ])登记志愿服务(?![^，。 ])|下一?[次回]|我们组|大家|改一下|填[少多错]))"
+            "^(?!.*(?:[给帮][我俺].?记上(?!了?[吗没])|(?:^|[， ])登记志愿服务(?![^，。 ])|下一?[次回]|我们组|[我俺咱]党?小?组[^，。]*(?:谁|哪[个些位])|大家|改一下|填[少多错]))"
         )
     ),
     "own_year": OwnWords(phrase("^(?!.*(?:转告|捎|告诉.{2,4}书记))")),

@@ -221,7 +221,17 @@ _TO_THOSE_WHO = phrase(
 )
 
 
+_ONLY_URGES = phrase(
+    "(?>(?:[让叫]他们|请|务必|一定|必须|要|于|在|抓紧|尽快|赶紧|时间|[，。！ ]|完成|落实|补[上齐开]|[开上弄搞办改][完了好掉]|并?登记"
+    "|[本这下今明个年月底末周天一二三四五0-9号日]{2,7}[之以]?[前内])+)"
+)
+"""Without what they are behind with, nobody would know what is meant."""
+
+
 def to_those_who(words: str) -> tuple[str, str] | None:
     """给还没上党课的支部书记发个通知：…: the question that lists them, and what they are to be told."""
     found = _TO_THOSE_WHO.fullmatch(words)
-    return (f"哪些支部{found['who']}", found["words"]) if found else None
+    if found is None:
+        return None
+    is_only_a_term = _ONLY_URGES.fullmatch(found["words"]) is not None
+    return f"哪些支部{found['who']}", f"你支部{found['who']}，" * is_only_a_term + found["words"]

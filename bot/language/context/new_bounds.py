@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from bot.language.context.leave_changed import FARTHEST, Days
 from bot.language.marking.days import Day, Tense
 from bot.language.marking.items import as_days
-from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER
+from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, TIME
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -39,6 +39,16 @@ def may_shift_it(said: Said) -> bool:
         and len(said.words) <= cast.LONGEST
         and bool((len(said.words) >= SHORTEST and cast.days(said)) or said.has(_BY_DAYS))
     )
+
+
+_BACK_LATER = phrase(f"({DAY})(?:{PART}|{TIME})*才[能可以]*(?:赶?回|到(?!期)|返)")
+
+
+def back_only_on(said: Said) -> Day | None:
+    """得2号才能到家"""
+    days = as_days(said)
+    found = _BACK_LATER.search(days.text) if may_shift_it(days) else None
+    return days.marks.value(found[1]) if found else None
 
 
 def speaks_of_a_change(said: Said) -> bool:
@@ -97,6 +107,8 @@ def bounds(said: Said) -> dict[Bound, Day]:
         and said.marks.value(stretches[0][0]) == found[Bound.FIRST]
     ):
         found[Bound.LAST] = said.marks.value(stretches[0][1])
+    if (back := back_only_on(said)) is not None:
+        found = {Bound.BACK: back}
     if Bound.BACK in found and not said.has(_AT_WORK):  # who comes home on a day is away on it
         found.setdefault(Bound.LAST, found.pop(Bound.BACK))
     return {bound: one if isinstance(one, Day) else Day(day=int(one)) for bound, one in found.items()}

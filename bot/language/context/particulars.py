@@ -29,6 +29,7 @@ from bot.language.slots.inspection import time_of_it, who_inspects
 from bot.language.slots.pledging import step_named
 from bot.language.slots.room import Room, room_told
 from bot.language.slots.study import praises
+from bot.language.text.closing import closes_with_thanks, only_closes
 from bot.language.text.likeness import likest_of
 from bot.language.weighed.talk import is_only_in_court, is_polite
 
@@ -81,6 +82,7 @@ class Tone(Enum):
 
     POLITE = auto()
     EXCUSES = auto()
+    CONTENT = auto()
     THANKS = auto()
     DENIES = auto()
     FORWARDED = auto()
@@ -146,6 +148,8 @@ class Particulars:
         words = self._words
         if is_polite(words):
             return Tone.POLITE
+        if only_closes(words):
+            return Tone.THANKS if closes_with_thanks(words) else Tone.CONTENT
         if is_only_in_court(words):
             return Tone.EXCUSES
         if mood.forwarded(words):

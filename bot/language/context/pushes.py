@@ -8,6 +8,7 @@ from bot.language.marking import mood
 from bot.language.marking.branches import OWN
 from bot.language.marking.marks import BRANCH, DAY, NAME, NUMBER, PART, TIME
 from bot.language.marking.said import Said
+from bot.language.marking.turns import CLAUSE
 from bot.language.phrase import phrase
 
 
@@ -176,3 +177,16 @@ def asks_of_another_matter(said: Said, pushed: str) -> bool:
     return (bool(named) and not any(one in pushed for one in named)) or bool(
         _HOW_IT_IS_DONE.fullmatch(said.words)
     )
+
+
+_STUDY = phrase("[学补]")
+
+
+def tells_of_study(said: Said, notice: Said) -> bool:
+    """And the notice has asked for none."""
+    return said.has(_STUDY) and not _STUDY.search(notice.words)
+
+
+def speaks_of(said: Said, notice: Said) -> bool:
+    """Some clause of the notice is of the indicator that he names."""
+    return any(notice.part(clause).indicator() == said.indicator() for clause in CLAUSE.findall(notice.text))

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.branches import ALL, OWN
+from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -18,14 +19,14 @@ _PLAINLY = phrase(
     "(?<=[续着才刚前面条个张件的])(?:呢|继续|也?确认|也要|还要|登记?|办|吧|啊|[，。！？ ])*"
 )
 _FORGOTTEN = phrase(
-    "(?:忘|没有?|未)(?:了|记了?|来得及|顾上)?(?:点|按|回复?|说)确认|忘(?:了|记了?)?确认|没(?:来得及|顾上)确认"
+    "(?:忘|没有?|未)(?:了|记了?|来得及|顾上)?(?:点|按|回复?|说)确认|忘(?:了|记了?)?确认|没(?:来得及|顾上)确认|忘(?:了|记了?)[点按]了?(?![名开到签])"
     "|取消错了|不该取消|谁让你取消|[咋怎]么?[都全就]?给?我?取消了|[整弄找拿调]回来|(?:点|按)(?:错|成)了?[，。 ]?(?:点|按)?[成了]*取消|误[点按]了?取消|被(?:顶|冲|挤)[掉没]了?"
 )
 _STILL_WANTED = phrase(
     "(?<![不没别])(?:还是?|也|照样|接着|继续)(?:要|得|给我|帮我)*(?:要|登记?|发|记|设|报|确认)(?![错不])"
 )
 _WHETHER_DONE = phrase(
-    "(?:发出去|发了|发没发|[设定][好上]了|[记登]上|登记[上好]?了|登了)了?[没吗么]|(?:没有?|未)(?:登?[记登]上|发出)"
+    "(?:发出去|发了|发没发|[设定][好上]了|[记登][上到好]|登记[上好]?了|登了)了?[没吗么]|[记登][上到好]了吧|(?:没有?|未)(?:登?[记登]上|发出)"
 )
 _THAT_ONE = phrase("那[个条][^，。]{0,4}还要")
 _POINTS_BACK = phrase(f"{_THAT}|那[条个张]")
@@ -90,5 +91,6 @@ def calls_back(said: Said, alone: Understanding, card: Sequence[Reading], title:
     if _WHETHER_DONE.search(said.words) and card[0].intent is Intent.NOTIFY:
         by_name = by_name or "催" in said.words
     wanted = _STILL_WANTED.search(said.words) and (by_name or _POINTS_BACK.search(said.words))
-    takes_it_for_done = by_name and _WHETHER_DONE.search(said.words)
+    is_of_its_day = str(said.glance(Tense.PAST)) in on_it and _POINTS_BACK.search(said.words)
+    takes_it_for_done = (by_name or is_of_its_day) and _WHETHER_DONE.search(said.words)
     return bool(_FORGOTTEN.search(said.words) or (wanted and not said.asks) or takes_it_for_done)

@@ -33,7 +33,8 @@ def may_point_back(text: str) -> bool:
 
 def can_come_after_all(said: Said) -> bool:
     """航班取消了，我还是来学习: who had asked for leave needs it no more."""
-    return len(said.words) <= LONG and not said.puts_a_question and _CAN_COME.search(said.words) is not None
+    can_come = _CAN_COME.search(said.words) is not None or away.keeps_him_no_more(said.text)
+    return len(said.words) <= LONG and not said.puts_a_question and can_come
 
 
 def takes_part(said: Said) -> bool:
@@ -60,7 +61,7 @@ def of_leave(text: str) -> bool:
 _IS_THERE = phrase("我(?:还是|又|已经|都)?(?:去|来|到)了")
 LONG = 40
 _CAN_COME = phrase(
-    "(?:又|还是|照常|正常|照样|准时|可以|能|还)(?:能|可以|会|要|得)?(?:来|去|到|参加|学习|赶[上回])(?![不年岁趟])|不(?:用|需要|必)?(?:再)?请假?了|赶得[上及到]|(?:庭|差|会)取消了[， ]*我(?:过|赶)?来|假(?:就)?(?:不用|不要|不请|免|作废)"
+    "(?<!才)(?:又|还是|照常|正常|照样|准时|可以|能|还)(?:能|可以|会|要|得)?(?:来|去|到|参加|学习|赶[上回])(?![不年岁趟])|不(?:用|需要|必)?(?:再)?请假?了|赶得[上及到]|(?:庭|差|会)取消了[， ]*我(?:过|赶)?来|假(?:就)?(?:不用|不要|不请|免|作废)"
 )
 
 

@@ -24,6 +24,7 @@ from bot.language.exactly.narrowing import may_be_narrowed, narrowed
 from bot.language.exactly.no_such_branch import of_no_such_branch
 from bot.language.exactly.not_his_own import MAY_BE_FOR_OTHERS, not_his_own
 from bot.language.exactly.not_kept import may_be_of_nothing_kept, of_nothing_kept
+from bot.language.exactly.not_to_tell import NOT_TOLD, wants_nobody_told
 from bot.language.exactly.one_duty import of_one_duty
 from bot.language.exactly.order_to_tell import MAY_BE_AN_ORDER
 from bot.language.exactly.our_words import what_a_word_means
@@ -129,6 +130,8 @@ class Closely:
         found = self._one(text, plainly)
         if found.readings[0].intent in _AS_READ:
             return found
+        if wants_nobody_told(self.whole(text)):
+            return _or_nothing_told(found)
         if (word := passed_on(self.marked(text), found, self._part)) is not None:
             return word
         if forwarded(text):
@@ -215,6 +218,12 @@ class Closely:
         found = with_its_lecturer(said, found) if found.readings[1:] else found
         found = closer(text, said, found, self.plainly, self.names)
         return without_praise(worded(self.marked(text), found)) if may_be_worded(found) else found
+
+
+def _or_nothing_told(found: Understanding) -> Understanding:
+    """明天请假，不用告诉书记 is still a leave."""
+    is_talk = all(one.intent in (Intent.OTHER, Intent.HELP, Intent.NOTIFY) for one in found.readings)
+    return Understanding((Reading(Intent.OTHER, {"kind": NOT_TOLD}),)) if is_talk else found
 
 
 def _with_its_reason(cut: Understanding, plainly: Understanding) -> Understanding:

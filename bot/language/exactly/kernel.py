@@ -41,7 +41,19 @@ def by_its_kernel(said: Said, whole: Understanding, read: Callable[[str], Weighe
         return whole
     if _matter(kernel.readings[0]) == _matter(whole.readings[0]):
         return replace(whole, asked=None, sure=Sure.QUITE)
+    if _is_any_rule(kernel) and _agree(whole, read(clauses[-1])[0]):
+        return replace(whole, sure=Sure.PROBABLY)
     return replace(kernel, sure=Sure.PROBABLY)
+
+
+def _is_any_rule(read: Understanding) -> bool:
+    """That is never doubted, so it is no sign of having been understood."""
+    return _matter(read.readings[0]) is Intent.QUERY_RULE
+
+
+def _agree(whole: Understanding, clause: Understanding) -> bool:
+    are_read = whole.asked is None and clause.asked is None and clause.sure is not Sure.HARDLY
+    return are_read and _matter(whole.readings[0]) == _matter(clause.readings[0]) != Intent.OTHER
 
 
 def _asks(said: Said) -> bool:

@@ -60,3 +60,13 @@ def reason(words: str) -> Reason | None:
         if pattern.search(words):
             return code
     return None
+
+
+_COMES_AS_HE_IS_FREE = phrase(
+    f"^[^假不没]*[我俺](?:能|可以|会|准时|按时|照常)*(?:[去来到]|参加)的?[， ]+我?(?:不用?|没有?)(?:庭|{REASON})了?。?$"
+)
+
+
+def keeps_him_no_more(text: str) -> bool:
+    """明天学习我去，不开庭了: the reason is named only to be denied."""
+    return _COMES_AS_HE_IS_FREE.search(text) is not None

@@ -35,7 +35,9 @@ _SPOKEN = many_ways(
 _SPOKEN_HINT = phrase("[老小阿]|书记|支书|委员|组长|[长任官姐哥叔姨工爷妈傅庭]|老师")
 _OF_A_BRANCH = phrase(f"([{CHINESE}\\d]+)党?(支部的)?$")
 _OF_A_MARKED_BRANCH = phrase(f"({BRANCH})的$")
-_OF_SEVERAL = phrase("(?:[这那哪]些|[这那哪]几个|各个?|每个|所有)(?:支部的)?$")
+_OF_SEVERAL = phrase(
+    "(?:所在|相关|有关|对应|责任)的?党?(?:支部)?的?$|(?:[这那哪]些|[这那哪]几个|各个?|每个|所有)(?:支部的)?$"
+)
 _TITLE_BESIDE = phrase(rf"({NAME})(?:同志|{_TITLE}|(?:{_COURTESY}))(?![{CJK}]?组)|(?:{_TITLE})({NAME})")
 _WITH_HIS_GROUP = phrase(
     f"^((?:请|麻烦|帮我|你){{0,3}}(?:转告|告诉|通知|[跟给]))第?[一二三四五1-5](?:党?小)?组(?:的(?={NAME})|(?={NAME}：))"

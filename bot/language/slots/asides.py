@@ -1,6 +1,6 @@
 """What is said beside a report of who came, and would be taken for somebody's absence."""
 
-from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.only_named import without_who_is_only_named
@@ -16,6 +16,7 @@ _ASIDES = phrase(
     "|也?[没冇]有?[跟和同给]我(?:讲|说)(?:一声)?"
     f"|(?:^|(?<=[，。 ]))我?(?:刚才?|又|专门|已经)*(?:问了?问?过?了?(?:一?下)?{NAME}了?|[跟和找向]{NAME}(?:核实|确认|了解|核对|对|问)[了过]*(?:一?下)?)(?=[，。 ])"
     f"|(?<=我){DAY}(?=才?刚?[批准])"
+    f"|[，。 ](?:这[个次回]?|那)?(?:能|可以)?(?:顶替?|抵|代替)(?:{DAY}|{PERIOD})[^，。]*[？。]?$"
     f"|(?:^|(?<=[，。 ])){NAME}(?:跟我)?说(?={DAY}[^，。他她]*(?:都|全)[到来在])"
 )
 

@@ -47,6 +47,7 @@ from bot.language.slots.rectification import decision, item_action
 from bot.language.slots.restating import without_the_old_end
 from bot.language.slots.some_day import without_a_made_up_day
 from bot.language.slots.superseded import as_it_came
+from bot.language.slots.unmarked_day import with_its_unmarked_day
 from bot.language.slots.whose_leave import without_messengers
 from bot.language.weighed import sifting
 
@@ -339,6 +340,8 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
         likeliest, other = said, None
     if likeliest is not said and intent is Intent.LOG_MEETING and _loses_one_of_a_row(said, likeliest):
         likeliest, other = said, None
+    if intent is Intent.LEAVE and any(_loses_one_end(said, one) for one in (likeliest, other) if one):
+        likeliest, other = (said if _loses_one_end(said, likeliest) else likeliest), None
     if likeliest is not said:
         del said.questions[asked_before:]
         found = list(FILLS[intent](likeliest))
@@ -350,6 +353,14 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
             yield otherwise
 
 
+_FROM_TO = phrase(f"{DAY}[到至~-]{DAY}")
+
+
+def _loses_one_end(said: Said, sifted: Said) -> bool:
+    """下周一至周五: both days are of the leave, or neither is."""
+    return said.has(_FROM_TO) and [len(list(one.values(DAY))) for one in (said, sifted)] == [2, 1]
+
+
 def _loses_one_of_a_row(said: Said, sifted: Said) -> bool:
     """开了组织生活会并进行了民主评议"""
     return len(under_one_heading(said)) > len(set(sifted.values(EVENT))) > 0
@@ -357,6 +368,7 @@ def _loses_one_of_a_row(said: Said, sifted: Said) -> bool:
 
 def prepared(said: Said, intent: Intent) -> Said:
     """With what its marks mean in this matter."""
+    said = with_its_unmarked_day(said, intent)
     of_a_branch = intent in _OF_BRANCHES or (intent is Intent.EXPORT and not said.has(_FOR_SOMEBODY))
     said = said.with_departments() if of_a_branch else said
     said = (

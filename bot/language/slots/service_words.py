@@ -7,6 +7,8 @@ from bot.language.phrase import phrase
 _IS_CALLED = phrase("主题|内容|题目|项目|《")
 _IS_TALK = phrase("^没(?!收)|没(?:[去来定]|参加)|不是|^号|^第次|^志愿$|[顶替][他她]|都要|[上下]周")
 _HALF_A_VERB = phrase("(?<=[区院村校口站])[去干搞做]$")
+_REST_OF_ITS_KIND = phrase("^愿服务")
+_SAID_TO_US = phrase("^(?:另外|还有|顺便)|[你您]?(?:[帮给]我)?(?:登记?|记)(?:一?下|上|一笔)$")
 _CLAUSE = phrase("[^，。；\n]+")
 _HE_TOO = phrase("(?<![帮给替])[我俺咱]|一[起块]|也|(?:^|[周日号天都一二三四五六])[和跟与同带陪]")
 
@@ -15,7 +17,23 @@ def what_it_was_for(topic: str, words: str) -> str:
     """Empty where the `topic` is a stray clause of the `words`: it would stand in the branch's books."""
     if _IS_CALLED.search(words):
         return topic
+    topic = _SAID_TO_US.sub("", _REST_OF_ITS_KIND.sub("", topic))
     return "" if _IS_TALK.search(topic) else _HALF_A_VERB.sub("", topic)
+
+
+_OTHER_WORDS = phrase(
+    "(?:[^。]*?不是(?P<old>[^，。 是]{2,12})[，。 ]?而?是|(?:不对[，。 ]?)?(?:应该?)?[改换写][成为])(?P<new>[一-鿿]{2,16}?)"
+    "(?:[，。 ]?[你您]?[帮给]?我?改一?下)?[吧啊哈。]*"
+)
+_IS_NO_TOPIC = phrase("志愿|共建|结对|党课|培训|学习|自学|谈[心话]|诺|[我他她没不了的]|别|大家|全")
+
+
+def topic_instead(marked: str, topic: str) -> str:
+    """改成防诈骗宣传; 不是小区是敬老院: words without a day, a name or a number can only be what it was for."""
+    found = _OTHER_WORDS.fullmatch(marked)
+    if found is None or _IS_NO_TOPIC.search(found["new"]) or (found["old"] or "") not in topic:
+        return ""
+    return topic.replace(found["old"], found["new"]) if found["old"] else found["new"]
 
 
 def is_only_of_them(names: Sequence[str], words: str) -> bool:

@@ -28,6 +28,12 @@ _AT_ITS_END = phrase(
     f"[，。 ](?:是|就是?)?(?:(?:(?:{_THAT_HAS_BEEN.pattern})(?:的时候)?|(?:休年?假|出差|住院)的时候)(?:的事|[学谈看]的)?|有些日子了|[^，。]{{2,8}}那天)。?$"
 )
 _ON_A_FEAST = phrase(f"(?:{_FEASTS})节?那天")
+_AS_EARLY_AS = phrase(f"({PERIOD})(?:份|里|的时候)?就(?![要得能该是])")
+_SEASONS = {
+    "清明": (3, 4), "五一节": (4, 5), "端午": (5, 6), "中秋": (9, 10), "国庆": (9, 10), "重阳": (10, 11),
+    "冬至": (12,), "元旦": (12, 1), "腊八": (12, 1), "春节": (12, 1, 2), "元宵": (2, 3),
+}  # fmt: skip
+"""The months in which something may be done on the occasion of each."""
 _EITHER = phrase(f"{DAY}(?:或者?|还是){DAY}(?!.*(?:[就定改]|还是){DAY})")
 _MEANS_TO = phrase("打算|准备|计划|[想要再]")
 _JUST_NOW = phrase("刚|现在|这会儿")
@@ -80,8 +86,23 @@ def _of_a_report(said: Said, first: Reading) -> Asked | None:
         or _THAT_HAS_BEEN.search(head.words)
         or _AT_ITS_END.search(said.words)
         or _ON_A_FEAST.search(said.words)
+        or _is_long_since(said)
+        or (first.intent is Intent.LOG_ACTIVITY and _names_a_far_feast(said))
     )
     return Asked("请问是哪一天？", lacks="date") if told else None
+
+
+def _is_long_since(said: Said) -> bool:
+    """承诺书我三月就交了"""
+    found = _AS_EARLY_AS.search(said.text)
+    period = said.aside().part(found[1]).span(Tense.PAST) if found else None
+    return period is not None and period["to"] < str(said.today)
+
+
+def _names_a_far_feast(said: Said) -> bool:
+    """志愿服务 重阳节 敬老院, said in December."""
+    named = [months for feast, months in _SEASONS.items() if feast in said.words]
+    return bool(named) and not any(said.today.month in months for months in named)
 
 
 def _which_of_the_weekend(said: Said, its_word: str) -> Asked:

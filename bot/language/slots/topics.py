@@ -236,7 +236,8 @@ def _readable(said: Said, words: str) -> str:
 
 def place(said: Said) -> str | None:
     """Where: after 地点, 在…, 去…, or a room's name."""
-    for found in PLACE.finditer(_TAKEN.sub("", said.text)):
+    said = said.part(_TAKEN.sub("", said.text))
+    for found in PLACE.finditer(said.text):
         words = said.plain(next(value for value in found.groupdict().values() if value))
         words = re.sub(
             "^(?:在|去|到|了|的是|的|把|于|咱们?|我们|支部|改|换|定)+|(?<=\\d)(?:召?开了?|召)$|(?<=[室厅楼])由?我$",
@@ -255,6 +256,7 @@ def place(said: Said) -> str | None:
 
 _TAKEN = phrase(
     "(?:^|(?<=[，。； ]))[^，。； ]{0,24}(?:被[^，。； ]{0,6}[占用订借]了|用不了了?|在装修|坐不下|太小了?|有人用了?|[室厅][^，。； ]{0,4}(?:要[^，。； ]{2,3}|坏了))(?=[，。； ].*(?:[换改挪放][到在成]|去))"
+    "|[，； ][^，。； ]{0,24}(?:被[^，。； ]{0,6}[占用订借]了|用不了了?|在装修|有人用了?)。?$"
 )
 """五楼那间被占了，换到六楼: where it cannot be."""
 _ROOM = phrase(r"(?:(?<=[， 在])[1-9][01]\d|(?<=[， ])(?![在到去])[\u4e00-\u9fff]{2,7}[室厅])(?=[，。 ]|$)")

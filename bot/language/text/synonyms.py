@@ -32,7 +32,7 @@ _SYNONYMS: tuple[tuple[str, str], ...] = (
         "只给到",
     ),
     (f"(?<=[意准]延期，)(?:仅限|最长)(?={_A_NUMBER})", "只给"),
-    ("(?<=周[一二三四])至(?=[二三四五](?:请假|都|出差|[，。]|$))", "至周"),
+    ("(?<=周[一二三四])至(?=[二三四五](?:[请都休要在去我，。 ]|出差|培训|住院|$))", "至周"),
     ("上下午(?=各)", "上午下午"),
     ("下班后(?=[七八九789][点时:])", "晚上"),
     (f"(?:晚间|夜间|晚饭后|晚上(?:大[概约]|，)){_AN_HOUR}", "晚上"),
@@ -97,10 +97,10 @@ _SYNONYMS: tuple[tuple[str, str], ...] = (
     ("(?<=[天日五])(?:无[需须]|不再)请假了?。?$", "不用请假了"),
 )
 _KNOWN_WORDS = Replacements((*_SYNONYMS, *REGIONAL))
-_FOR_OTHERS = phrase("通知|告[诉知]|转告|提醒(?!我)|[跟和给][^，。]{1,8}说|内容")
+FOR_OTHERS = phrase("通知|告[诉知]|转告|提醒(?!我)|[跟和给][^，。]{1,8}说|内容")
 
 
 def in_known_words(text: str, is_name: Callable[[str, int, int], bool]) -> str:
     return _KNOWN_WORDS.made(
-        text, lambda _, start, end: is_name(text, start, end) or bool(_FOR_OTHERS.search(text, 0, start))
+        text, lambda _, start, end: is_name(text, start, end) or bool(FOR_OTHERS.search(text, 0, start))
     )

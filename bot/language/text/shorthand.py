@@ -1,0 +1,64 @@
+"""下午3.30, 12.21-25, 1h30m: figures as they are jotted down, in the forms that are marked [decision 181].
+
+Half of such a figure would be read: 3.30 as a day in March, 12.21-25 as the 21st alone.
+"""
+
+import re
+from collections.abc import Callable
+
+from bot.language.phrase import phrase
+from bot.language.text.synonyms import FOR_OTHERS
+
+_BEGINS, _ENDS = r"(?<![0-9A-Za-z./:-])", r"(?![0-9A-Za-z]|[./:-][0-9])"
+_NO_MEASURE = "(?! ?(?:[个分人名位次条项天倍万元%点时]|小时|学时|支部|组))"
+_NO_PROBLEMS = "(?!号?(?:问题|整改|都?(?:通过|退回|销号|签收)))"
+_MONTH = "(?:1[0-2]|0?[1-9])"
+
+
+def _days(found: re.Match[str]) -> str:
+    month, first, last = (int(found[name]) for name in ("month", "first", "last"))
+    return f"{month}月{first}日到{month}月{last}日" if 0 < first < last <= 31 else found[0]
+
+
+def _of_the_clock(found: re.Match[str]) -> str:
+    return f"{'下午' if found[2].lower() == 'p' else '上午'}{found[1]}{'' if ':' in found[1] else '点'}"
+
+
+_WAYS: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ...] = (
+    (phrase(f"{_BEGINS}([0-9])[hH]([0-5]?[0-9])m(?:ins?)?{_ENDS}"), r"\1小时\2分钟"),
+    (phrase(rf"{_BEGINS}([0-9](?:\.5)?) ?(?:H|hrs?|hours?){_ENDS}"), r"\1小时"),
+    (phrase(f"(?<=[0-9]) ?mins{_ENDS}"), "分钟"),
+    (phrase(rf"(?<=[上中下]午|[早晚]上)(1?[0-9])[.；]([0-5][05]){_ENDS}{_NO_MEASURE}(?![号日])"), r"\1:\2"),
+    (
+        phrase(
+            rf"(?:(?<=[一二三四五六日天号])|(?<=[改挪推]到|定在))(1[3-9]|2[01])\.([03]0|[14]5){_ENDS}{_NO_MEASURE}"
+        ),
+        r"\1:\2",
+    ),
+    (phrase(f"{_BEGINS}((?:1[01]|[1-9])(?::[0-5][0-9])?) ?([apAP])[mM]{_ENDS}"), _of_the_clock),
+    (phrase(rf"{_BEGINS}([2-4][0-9])\.({_MONTH})\.([0-3]?[0-9]){_ENDS}"), r"20\1.\2.\3"),
+    (
+        phrase(f"{_BEGINS}(20[2-4][0-9])[-./]?(1[0-2]|0[1-9]|(?<=[-./])[1-9]){_ENDS}(?=月|的?党费|的)月?"),
+        r"\1年\2月",
+    ),
+    (
+        phrase(
+            rf"{_BEGINS}(?P<month>{_MONTH})(?:[./]|月(?![0-9]+[-~—][0-9]+[号日]))(?P<first>[0-9]{{1,2}})[-~—](?P<last>[0-9]{{1,2}})"
+            f"{_ENDS}{_NO_MEASURE}{_NO_PROBLEMS}(?!月)[号日]?"
+        ),
+        _days,
+    ),
+)
+_MAY_HAVE_ONE = phrase("[0-9][-~— ./；A-Za-z]|[0-9]{6}")
+
+
+def written_out(text: str) -> str:
+    """Words for others go out as they were said."""
+    if not _MAY_HAVE_ONE.search(text):
+        return text
+    for_others = FOR_OTHERS.search(text)
+    end = for_others.end() if for_others else len(text)
+    own = text[:end]
+    for jotted, in_full in _WAYS:
+        own = jotted.sub(in_full, own)
+    return own + text[end:]
