@@ -299,7 +299,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "by when": _by_when,
     NOTED: lambda message, _work: Reply(message.slots["says"]),
     NOT_HIS_STUDY: _nothing_more("没有登记。自学只记本人说的，请这位同志自己跟我说一声。"),
-    NOT_TOLD: _nothing_more("好的，不转告。"),
+    NOT_TOLD: _nothing_more("好的，不转告，这句话也没有登记。"),
     BY_WORD_OF_MOUTH: _nothing_more("好的，不记问题，也不通知支部。"),
     PRAISE: _nothing_more("亮点我这里不记，也没有记成问题。要告诉支部，请说“转告某某：……”。"),
     GIVEN_UP: _nothing_more("好的，没有办，还是原来那样。"),

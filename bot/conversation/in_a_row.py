@@ -19,7 +19,7 @@ from bot.conversation.scene import in_scene
 from bot.conversation.settled import agreed_to, is_as_before, what_comes_of_it
 from bot.conversation.spoken_of import shown_before_the_notice, shown_last
 from bot.domain.refusal import Refusal
-from bot.language.cards.and_more import AndMore, cuts, has_more_to_settle, yes_first
+from bot.language.cards.and_more import AndMore, cuts, has_more_to_settle, is_right_and_no_more, yes_first
 from bot.language.cards.no_yes import holds_back
 from bot.language.cards.plain_yes import has_second_thoughts
 from bot.language.cards.reservations import (
@@ -133,7 +133,12 @@ class InARow:
         said = self.message.reader.marked(self.message.text, self.message.sender, self.message.at)
         rest, alone = self._alone(yes.rest)
         deed = waiting.waits(self.pending).readings[0].intent
-        if _says_he_is_through(alone) and (deed is Intent.ADD_FINDING or (yes.firm and deed is Intent.GRADE)):
+        agrees = (
+            yes.firm
+            if deed is Intent.GRADE
+            else deed is Intent.ADD_FINDING and is_right_and_no_more(said.words)
+        )
+        if agrees and _says_he_is_through(alone):
             return Rest.A_MATTER
         if not yes.turns and (
             has_second_thoughts(said, deed) or has_a_reservation(said, waiting.waits(self.pending))

@@ -13,7 +13,7 @@ from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
 from bot.language.context import pronouns, replies
 from bot.language.context.given_back import can_only_come
-from bot.language.context.referring import can_come_after_all, is_of_a_colleague, takes_part
+from bot.language.context.referring import can_come_after_all, day_he_comes, is_of_a_colleague, takes_part
 from bot.language.exactly.addressing import TO
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking import mood
@@ -33,7 +33,7 @@ def needless(message: Message, understanding: Understanding, said: Said, work: W
     unclear = understanding.asked is not None or understanding.readings[0].intent in _NOT_COMING
     if not unclear or not can_come_after_all(said) or _is_of_others(understanding, said):
         return None
-    named = said.glance(Tense.FUTURE)
+    named = day_he_comes(said) or said.glance(Tense.FUTURE)
     standing = leave.standing(
         work, message.sender, message.today, max(named or message.today, message.today + SOON)
     )

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 
 from bot import wording
 from bot.affairs import records
+from bot.conversation import waiting
 from bot.conversation.by_themselves import noted
 from bot.conversation.completing import STUDIES, as_said, shown_in_its_place
 from bot.conversation.just_said import JUST
@@ -81,7 +82,7 @@ def put_otherwise(
 
 
 def _with_another_topic(message: Message, said: Said, work: Work) -> Understanding | None:
-    may_be = said.says(Cue.PUTS_RIGHT) and not said.asks
+    may_be = said.says(Cue.PUTS_RIGHT) and not said.asks and waiting.current(message, work) is None
     own = work.own.last(message.sender.account, message.at - JUST) if may_be else None
     is_a_service = own is not None and any(isinstance(one, Service) for one in own.books)
     before = _as_told(own, work) if own is not None and is_a_service else None

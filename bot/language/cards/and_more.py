@@ -83,3 +83,11 @@ def before_a_yes(text: str) -> str:
     return (
         found["head"] if found is not None and text[found.end("head") :].strip("，。；！、,.!;~～… ") else ""
     )
+
+
+_RIGHT_AND_ONE_CLAUSE = phrase("(?:对的?|是的|没错|确认)[，。！ ]+[^，。； 不没别]+。?")
+
+
+def is_right_and_no_more(words: str) -> bool:
+    """对。这个支部也查完了; and not 好了, which may as well end the matter."""
+    return _RIGHT_AND_ONE_CLAUSE.fullmatch(words) is not None

@@ -90,7 +90,8 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     ),
     "hand_in": OwnWords(phrase("心得|笔记|[汇会]报|体会|材料|总结|[写感]|本子")),
     "standard": OwnWords(
-        unless_clear=phrase("星|标准|细则|办法|检查|查[什啥哪些]|考[核评]|满分|名额|规则|方面|百分|打分")
+        phrase("^(?!.*(?:评出(?:几|多少)个|哪些支部[^，。]{0,4}(?:希望|可能|能评)))"),
+        unless_clear=phrase("星|标准|细则|办法|检查|查[什啥哪些]|考[核评]|满分|名额|规则|方面|百分|打分"),
     ),
     "urge_inspectors": OwnWords(phrase("[催提醒通知告诉说叫让喊紧快促戳滴]|要求|cue")),
     "urge_branches": OwnWords(phrase("^(?!.*[逾超]期|.*催过?的.*了[吗没])")),

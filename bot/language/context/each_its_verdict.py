@@ -203,12 +203,15 @@ def _named(text: str, waiting: Sequence[Awaiting], marked: Marked, *, in_view: b
     said = as_days(marked(text))
     numbers |= {one.name for one in said.known()}
     days = {one.on(said.today, Tense.FUTURE, said.calendar) for one in said.values(DAY)}
+    whole = set(said.values(BRANCH)) - {
+        one.branch for one in waiting if one.number in numbers
+    }  # 三支部1号2号
     alike = [one for one in waiting if one.reason is not None and one.reason is away.reason(text)]
     return (
         [
             one
             for one in waiting
-            if (one.number or one.text) in numbers or (one.number and one.branch in said.values(BRANCH))
+            if (one.number or one.text) in numbers or (one.number and one.branch in whole)
         ]
         or ([] if numbers else [one for one in waiting if one.on is not None and one.on in days])
         or alike * (not numbers and (len(alike) == 1 or "公" in text))

@@ -7,6 +7,7 @@ from bot.domain.people import Person
 from bot.language.context.plainly import CLAUSE
 from bot.language.marking import away
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, NUMBER, PART, PERIOD
+from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.secrecy import without_numbers
@@ -122,7 +123,7 @@ def to_be_told(said: Said) -> Errand | None:
 
 def task_given(said: Said) -> Errand | None:
     """To one colleague, who is spoken to in its words."""
-    if said.has(_GIVES_NONE):
+    if said.has(_GIVES_NONE) or forwarded(said.source):
         return None
     found = (
         [*_GIVES.finditer(said.text)] or [*_FOR_ME.finditer(said.text)] if len(said.words) <= LONGEST else []

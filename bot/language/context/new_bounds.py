@@ -41,14 +41,19 @@ def may_shift_it(said: Said) -> bool:
     )
 
 
-_BACK_LATER = phrase(f"({DAY})(?:{PART}|{TIME})*才[能可以]*(?:赶?回|到(?!期)|返)")
+_NOT_BACK = f"我?(?:{DAY})?(?:赶不回[来去]?|回不[来去])了?[， ]"
+_BACK_LATER = phrase(
+    f"(?:(?P<not_back>{_NOT_BACK})|[^，。{DAY[1:-1]}{NAME[1:-1]}假]{{2,10}}[， ])?我?[得要]?到?(?P<day>{DAY})(?:{PART}|{TIME})*才(?:能|可以)?"
+    "(?:赶?回得?[来去]?|到家|(?(not_back)到|返程))[了啊哈。]*"
+)
+"""All of it is of himself, and of no other day."""
 
 
 def back_only_on(said: Said) -> Day | None:
     """得2号才能到家"""
     days = as_days(said)
-    found = _BACK_LATER.search(days.text) if may_shift_it(days) else None
-    return days.marks.value(found[1]) if found else None
+    found = _BACK_LATER.fullmatch(days.text) if may_shift_it(days) else None
+    return days.marks.value(found["day"]) if found else None
 
 
 def speaks_of_a_change(said: Said) -> bool:

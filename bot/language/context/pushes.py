@@ -179,7 +179,7 @@ def asks_of_another_matter(said: Said, pushed: str) -> bool:
     )
 
 
-_STUDY = phrase("[学补]")
+_STUDY = phrase("[学补看读]")
 
 
 def tells_of_study(said: Said, notice: Said) -> bool:

@@ -12,6 +12,7 @@ from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, P
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.some_day import names_some_day
+from bot.language.slots.unmarked_day import with_its_unmarked_day
 from bot.language.text.secrecy import without_numbers
 
 SHORT = 24
@@ -332,3 +333,12 @@ def names_only_the_right_day(said: Said) -> bool:
         and len(list(said.values(DAY))) == 1
         and not re.search("[会课]|活动", said.words)
     )
+
+
+_COMES_THEN = phrase(f"(?<=[，。； ])(?:{DAY}|{NUMBER})(?:{EVENT}|[的我又])*(?:能|可以)(?:参加|[来去])")
+
+
+def day_he_comes(said: Said) -> date | None:
+    """培训改到11号，8号能参加: not the day of what kept him."""
+    found = _COMES_THEN.search(said.text)
+    return with_its_unmarked_day(said.part(found[0]), Intent.LEAVE).glance(Tense.FUTURE) if found else None

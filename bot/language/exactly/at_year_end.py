@@ -19,7 +19,7 @@ def _who_has_not(deed: str) -> str:
 
 
 def _who_has(deed: str) -> str:
-    return f"{_WHICH}[^，。]{{0,6}}(?:已经?|完成)[^，。]{{0,4}}{deed}|{deed}[^，。]{{0,2}}{_WHICH}[^，。]{{0,6}}(?:已经|完成|登记|[搞做述]完?了)"
+    return f"{_WHICH}[^，。]{{0,6}}(?:已经?|完成)[^，。]{{0,4}}{deed}|{_WHICH}[^，。]{{0,4}}{deed[0]}[过完了]{deed[1]}|{deed}[^，。]{{0,2}}{_WHICH}[^，。]{{0,6}}(?:已经|完成|登记|[搞做述]完?了)"
 
 
 _OWED = {
@@ -42,7 +42,7 @@ _URGED = phrase(
 )
 _THAN_LAST_YEAR = phrase("[与和跟][去上]年相?比，?|比[去上]年")
 _IS_MORE_THAN_A_QUESTION = phrase("[，：]|催|提醒|通知|告诉")
-_MAY_BE = phrase("述职|[打评]完?分|没评|绩效等次|整改|查[完过]|[降掉报]星|申报")
+_MAY_BE = phrase("述.?职|[打评]完?分|没评|绩效等次|整改|查[完过]|[降掉报]星|申报")
 
 
 def may_be_of_all(text: str) -> bool:

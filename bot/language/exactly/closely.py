@@ -222,7 +222,11 @@ class Closely:
 
 def _or_nothing_told(found: Understanding) -> Understanding:
     """明天请假，不用告诉书记 is still a leave."""
-    is_talk = all(one.intent in (Intent.OTHER, Intent.HELP, Intent.NOTIFY) for one in found.readings)
+    is_talk = all(
+        one.intent in (Intent.OTHER, Intent.HELP)
+        or (one.intent is Intent.NOTIFY and one.slots.get("what") in (None, "event"))
+        for one in found.readings
+    )
     return Understanding((Reading(Intent.OTHER, {"kind": NOT_TOLD}),)) if is_talk else found
 
 

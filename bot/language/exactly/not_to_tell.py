@@ -1,7 +1,5 @@
 """这事不用告诉书记; 我自己跟他讲，别转告了: what is not to be passed on is no word for anybody [decision 180]."""
 
-import re
-
 from bot.language.intents import Intent, Reading
 from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said
@@ -15,7 +13,10 @@ _NOT_TO = phrase(
     f"(?<![要用需])(?:不用|不要|不必|不需要|用不着|[别甭莫]|先不|没让你)(?:再|去|[帮替]我)*(?:{_TELLS})(?=[了啦啊哈呀吧哦]*(?:$|[，。！ ]))"
     "|(?:^|[，。 ])转告(?:啥|什么)[啊呀]?(?=$|[，。！ ])"
 )
-_ANOTHER_ORDER = phrase(f"{_TELLS}|通知|提醒|[让叫请]{NAME}|只[发给]|：")
+_ANOTHER_ORDER = phrase(
+    f"{_TELLS}|通知|提醒|[让叫请]{NAME}|[跟和对给][^，。 ]{{1,5}}[说讲]|[改换][成为]|发给|只[发给]|："
+)
+_A_YES = phrase("确认|发|[对是好行]|可以")
 _HIMSELF = phrase(f"我(?:自己|当面|直接|回头|来|去)+(?:{_TELLS})")
 
 
@@ -26,9 +27,10 @@ def wants_nobody_told(said: Said) -> bool:
 
 
 def calls_it_off(said: Said, card: Reading) -> bool:
-    """Of a card with words for somebody; where he names some of several, it is still for the others."""
+    """Of a card with words for somebody; where he names other people than it does, it is still for somebody."""
     if card.intent is not Intent.NOTIFY or WORDS not in card.slots or not wants_nobody_told(said):
         return False
-    spared = {one.name for no in _NOT_TO.finditer(said.text) for one in said.part(no[0]).known()}
-    is_for = card.slots.get("names")
-    return bool(is_for) and (not re.search(NAME, said.text) or spared >= set(card.slots["names"]))
+    if _A_YES.match(said.words):
+        return False  # 确认，不用告诉他们: it is of others
+    named, is_for = {one.name for one in said.known()}, set(card.slots.get("names", ()))
+    return bool(is_for) and (said.first(NAME) is None or named == is_for)

@@ -1,6 +1,7 @@
 """Why and how somebody was not there: the words for reasons, leave, absence, lateness and parts played [talk 7]."""
 
 from bot.domain.activity import Reason
+from bot.language.marking.marks import DAY, EVENT, PART
 from bot.language.phrase import phrase
 
 # Another's illness is family, so family is looked for first; 开会 and 培训 count as duty for whoever is away.
@@ -63,7 +64,7 @@ def reason(words: str) -> Reason | None:
 
 
 _COMES_AS_HE_IS_FREE = phrase(
-    f"^[^假不没]*[我俺](?:能|可以|会|准时|按时|照常)*(?:[去来到]|参加)的?[， ]+我?(?:不用?|没有?)(?:庭|{REASON})了?。?$"
+    f"^(?:{DAY}|{PART}|[那这]个|的)*{EVENT}[， ]?[我俺](?:能|可以|会|准时|按时|照常)*(?:[去来到]|参加)[， ]+我?(?:不用?|没有?)(?:庭|{REASON})了?。?$"
 )
 
 

@@ -38,6 +38,10 @@ _OF_A_MARKED_BRANCH = phrase(f"({BRANCH})的$")
 _OF_SEVERAL = phrase(
     "(?:所在|相关|有关|对应|责任)的?党?(?:支部)?的?$|(?:[这那哪]些|[这那哪]几个|各个?|每个|所有)(?:支部的)?$"
 )
+_SPACED_OUT = phrase(
+    f"(?:(?<![{CJK}])|(?<=[和与跟由]))[{CJK}] [{CJK}](?=$|[^{CJK}]|同志|[请病事]假|出差|开庭|缺席|主持|记录|谈[了心话])"
+)
+"""张 明: in minutes and tables, names of two characters are set as wide as those of three."""
 _TITLE_BESIDE = phrase(rf"({NAME})(?:同志|{_TITLE}|(?:{_COURTESY}))(?![{CJK}]?组)|(?:{_TITLE})({NAME})")
 _WITH_HIS_GROUP = phrase(
     f"^((?:请|麻烦|帮我|你){{0,3}}(?:转告|告诉|通知|[跟给]))第?[一二三四五1-5](?:党?小)?组(?:的(?={NAME})|(?={NAME}：))"
@@ -113,12 +117,17 @@ class Directory:
                     return True
         return False
 
+    def _in_one(self, spaced: re.Match[str]) -> str:
+        name = spaced[0].replace(" ", "")
+        return name if name in self._exact else spaced[0]
+
     def mark_exact(self, text: str, speaker: Person, marks: Marks, named: str = "") -> str:
         """Full names: of the sender's branch first, then longer ones of other branches.
 
         Args:
             named: a branch that is spoken of; its people are known as well as the sender's.
         """
+        text = _SPACED_OUT.sub(self._in_one, text) if " " in text else text
         pieces: list[str] = []
         done = at = 0
         size = len(text)

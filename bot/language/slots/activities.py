@@ -82,7 +82,7 @@ _ORNAMENT = phrase(
     f"(?:第?{NUMBER}党?小?组(?!织)|党支部的?|{DAY}|{PART}|{TIME}|{LENGTH}|(?<!老){NUMBER}(?![项路]|个规定|站式|广场|法庭|[中小]学)[个名位]?(?:老?同志|党员|人)?|[上下]了?班|带[着起上队]|带(?=[去到])|帮我?[记登]一?[个下]?|了|我们?|咱们?|俺|今天|支部|{NAME}|[、跟]|和(?![平谐睦]))+"
 )
 _SAYS_NOTHING = phrase(
-    "(?:登|记|上|一下|报|帮忙?|麻烦|谢谢|请|给|完成|结束|了|啦|已经?|都|一共|共|总共|参加|参与|搞|做|开展|进行|活动"
+    "(?:补?登|那|记|上|一下|报|帮忙?|麻烦|谢谢|请|给|完成|结束|了|啦|已经?|都|一共|共|总共|参加|参与|搞|做|开展|进行|活动"
     "|有个?事[儿情]?|先走|晚到|迟到|去|来|到|在|的|吧|啊|人|学|也|哈|呗|呀|下|录|个|一笔|顺便|[您你]好?|辛苦|老师|微党课|就是|一直|忘记|讲|现在|还|伐|这个|能|可以|算|不|吗|[叫让]你|[问说]的是|想起来|当时|没有?"
     "|全员|全体|党员|请假|名单|者有?|(?<=人)员)*"
 )
@@ -139,9 +139,7 @@ def kind_named(said: Said) -> str:
 
 def names_a_service(said: Said) -> bool:
     """By its kind, or by what is done: 去社区普法."""
-    return (
-        kind_named(said) in ("volunteering", "paired_building") or _A_SERVICE.search(said.words) is not None
-    )
+    return kind_named(said) in ("volunteering", "paired_building") or A_SERVICE.search(said.words) is not None
 
 
 _WHEN_AND_HOW_LONG = phrase(f"{DAY}{PART}?[， ]*{LENGTH}。?")
@@ -152,7 +150,7 @@ def its_particulars(said: Said) -> Values:
     """Of words that are nothing but when and how long it was, or what was done."""
     if _WHEN_AND_HOW_LONG.fullmatch(said.text):
         return {"date": said.glance(Tense.PAST), "minutes": said.minutes()}
-    is_what = _ONLY_WHAT.fullmatch(said.text) and _A_SERVICE.search(said.words) and not kind_named(said)
+    is_what = _ONLY_WHAT.fullmatch(said.text) and A_SERVICE.search(said.words) and not kind_named(said)
     return {"topic": said.words} if is_what else {}
 
 
@@ -225,11 +223,11 @@ def _aim(said: Said, kind: str, words: re.Pattern[str]) -> str | None:
     return _beside_the_kind(said, words)
 
 
-_A_SERVICE = phrase(
+A_SERVICE = phrase(
     "普法|宣[讲传]|咨询|慰问|走访|帮扶|[植种]树|[打清]扫|扫[雪街地]|清理|捡垃圾|看望|献血|[执值]勤|防诈|反诈|讲[了过]?[^，。]{0,4}[法课骗]|发(?:放)?[^，。]{0,4}(?:传单|资料|手册)"
 )
 _WHO_WENT = phrase(
-    f"^.*?(?:去|{DAY}早?|[个名位]人上?)(?=.*(?:{_A_SERVICE.pattern}))(?!.*去.*(?:{_A_SERVICE.pattern}))"
+    f"^.*?(?:去|{DAY}早?|[个名位]人上?)(?=.*(?:{A_SERVICE.pattern}))(?!.*去.*(?:{A_SERVICE.pattern}))"
 )
 _HOW_MANY_WENT = phrase(f"(?<=..)(?:去了|来了|一共|[了的]$|[干搞做弄]了(?={LENGTH}?$)).*")
 
@@ -237,7 +235,7 @@ _HOW_MANY_WENT = phrase(f"(?<=..)(?:去了|来了|一共|[了的]$|[干搞做弄
 def _what_was_done(said: Said, kind: re.Pattern[str]) -> str | None:
     """周六去望月湖社区普法了 3小时: of all that is said around it, the piece that names a service."""
     for piece in re.split("[，。；：？\n ]", said.text):
-        if _A_SERVICE.search(piece) and (kind is _DID or not kind.search(said.plain(piece))):
+        if A_SERVICE.search(piece) and (kind is _DID or not kind.search(said.plain(piece))):
             words = said.plain(_ORNAMENT.sub("", _WHO_WENT.sub("", _HOW_MANY_WENT.sub("", piece))))
             return _LED_IN.sub("", _BEHIND_IT.sub("", re.sub("(?<=区)[做搞]个?", "", words))) or None
     return None

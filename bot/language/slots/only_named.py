@@ -83,9 +83,9 @@ _OF_BEING_AWAY = phrase(f"{away.LEAVE}|{away.LATE}|{away.REASON}")
 _NOT_OF_THE_PARTY = phrase(
     f"^{NAME}(?:同志)?(?:跟我|告诉我)?[说讲](?=(?:{DAY}|{PART})*{NAME})|{_BEGINS}是?{NAME}(?:通知|叫|喊|安排|派)我们?(?:去|来|参加)?的(?=[，。 ]|$)"
     f"|(?:(?<=我)|(?<={NAME}))(?:[代顶]替|[替代顶]){NAME}(?=去|参加)|(?<=[望问]老党员){NAME}|^(?P<day>{DAY}?){NAME}[^，。我]{{1,6}}，(?=我[替代顶][他她])"
-    f"|(?<=[交发拿送])[给到]{NAME}(?:同志)?(?:那[里儿边]|手[里上])?(?=了|$|[，。 ])"
     f"|我(?:委托|让|请|安排)(?={NAME}[跟和找]{NAME}[^，。]*[谈聊])|[，。 ]来了{NUMBER}个?人?(?:听|咨询|看)(?=[，。 ]|$)"
 )
+_WHO_TOOK_THE_PAPER = phrase(f"(承诺书[^，。]{{0,8}}交)[给到]{NAME}(?:同志)?(?:那[里儿边]|手[里上])?")
 _STAYED_BEHIND = phrase(
     f"(?<=[，。 ])({NAME})(?:同志)?(?:(?:本来|原本)[要想也说报][^，。]{{0,4}}[，。 ][^，。{NAME[1:-1]}]{{0,8}}没[去来][成了]?"
     "|(?:在[院庭]里|在单位|留[下院]|要)(?:值班|开庭|加班)|出差了)(?=。?$)"
@@ -102,6 +102,7 @@ def only_who_took_part(said: Said) -> Said:
     return _with(
         said.part(_NOT_OF_THE_PARTY.sub(lambda found: found["day"] or "", said.text)),
         (_STAYED_BEHIND, r"\1没去"),
+        (_WHO_TOOK_THE_PAPER, r"\1"),
         (_WHERE_OR_WHAT, _as_words(said)),
     )
 

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from bot.language.phrase import phrase
+from bot.language.slots.activities import A_SERVICE
 
 _IS_CALLED = phrase("主题|内容|题目|项目|《")
 _IS_TALK = phrase("^没(?!收)|没(?:[去来定]|参加)|不是|^号|^第次|^志愿$|[顶替][他她]|都要|[上下]周")
@@ -25,6 +26,7 @@ _OTHER_WORDS = phrase(
     "(?:[^。]*?不是(?P<old>[^，。 是]{2,12})[，。 ]?而?是|(?:不对[，。 ]?)?(?:应该?)?[改换写][成为])(?P<new>[一-鿿]{2,16}?)"
     "(?:[，。 ]?[你您]?[帮给]?我?改一?下)?[吧啊哈。]*"
 )
+_A_PLACE = phrase("(?:[社小]区|[村院校站]|街道|广场|公园|小学|中学)$")
 _IS_NO_TOPIC = phrase("志愿|共建|结对|党课|培训|学习|自学|谈[心话]|诺|[我他她没不了的]|别|大家|全")
 
 
@@ -33,7 +35,9 @@ def topic_instead(marked: str, topic: str) -> str:
     found = _OTHER_WORDS.fullmatch(marked)
     if found is None or _IS_NO_TOPIC.search(found["new"]) or (found["old"] or "") not in topic:
         return ""
-    return topic.replace(found["old"], found["new"]) if found["old"] else found["new"]
+    if found["old"]:
+        return topic.replace(found["old"], found["new"])
+    return found["new"] if A_SERVICE.search(found["new"]) or _A_PLACE.search(found["new"]) else ""
 
 
 def is_only_of_them(names: Sequence[str], words: str) -> bool:

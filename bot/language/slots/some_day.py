@@ -17,7 +17,7 @@ _SO_LONG = "[一两二三四几半]个?多?(?:周|星期|礼拜|月)"
 _THAT_HAS_BEEN = phrase(
     f"(?<![目提以当眼跟面])[前头早](?:[两几些]|一?阵|一?段)(?:天|日子|时间|子|儿)|(?<![目提以当眼跟面])前一?阵|{_OF_A_MONTH}|(?:{_FEASTS})节?(?:那|期间|假期|放假|后|前(?=[跟和找与，我]))"
     f"|节后|节前(?!最后|党课|廉)|假期[里中]|^我?[暑寒]假(?=[里我和跟找去在]|自学|参加)|那[两几些]?天|这[两几](?:周|个?星期|个?礼拜)|{_SO_LONG}[之以]?前|^我?之前|^我?早就|^(?:重阳|中秋|端午|清明|跨年夜)(?!节?前)|^年中|有一?天"
-    "|(?<![0-9一两二三几多半十今去明究论署排])年前(?!的|最后一次|工作|安排)|(?<![究论署排])(?:放假|元旦|春节|过年)之?前(?![的廉])|节前最后一天|腊月|正月|大年[初三]"
+    "|(?<![0-9一两二三几多半十今去明究论署排])年前(?!的|最后一次|工作|安排)|(?<![究论署排])(?:放假|元旦|春节|过年)之?前(?![的廉])|节前最后一天|[上前]一?个工作日|腊月|正月|大年[初三]"
 )
 _THAT_IS_TO_COME = phrase(
     f"过[两几些][天日]|过一?[阵段]|{_OF_A_MONTH}|(?:{_FEASTS})节?(?:那|期间|假期|放假|[之以过]?[前后]|回)|节[前后](?!廉|教育)|{_SO_LONG}[之以]?后"
@@ -30,7 +30,7 @@ _AT_ITS_END = phrase(
 _ON_A_FEAST = phrase(f"(?:{_FEASTS})节?那天")
 _AS_EARLY_AS = phrase(f"({PERIOD})(?:份|里|的时候)?就(?![要得能该是])")
 _SEASONS = {
-    "清明": (3, 4), "五一节": (4, 5), "端午": (5, 6), "中秋": (9, 10), "国庆": (9, 10), "重阳": (10, 11),
+    "清明": (3, 4), "五一": (4, 5), "端午": (5, 6), "中秋": (9, 10), "国庆": (9, 10), "重阳": (10, 11),
     "冬至": (12,), "元旦": (12, 1), "腊八": (12, 1), "春节": (12, 1, 2), "元宵": (2, 3),
 }  # fmt: skip
 """The months in which something may be done on the occasion of each."""
@@ -101,7 +101,9 @@ def _is_long_since(said: Said) -> bool:
 
 def _names_a_far_feast(said: Said) -> bool:
     """志愿服务 重阳节 敬老院, said in December."""
-    named = [months for feast, months in _SEASONS.items() if feast in said.words]
+    named = [
+        months for feast, months in _SEASONS.items() if re.search(f"{feast}(?:节|(?![^，。 ]))", said.words)
+    ]
     return bool(named) and not any(said.today.month in months for months in named)
 
 

@@ -25,8 +25,17 @@ def _of_the_clock(found: re.Match[str]) -> str:
 
 
 _WAYS: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ...] = (
+    (
+        phrase(
+            "(?:(?<=[上本这下]月)|(?<=[上这下]个月))([12]?[0-9]|3[01])(?=$|[，。 ]|[和跟找与去的]|开了|[上下]午|自学)"
+        ),
+        r"\1号",
+    ),
+    (phrase(f"{_BEGINS}(20[2-4][0-9])(?=的?(?:学时|志愿|得分|出勤|排名|考评|评星|星级|三会一课))"), r"\1年"),
+    (phrase("(?<=[给打得扣][0-9])[，。](?=[0-9]分(?!钟))"), "."),
+    (phrase(f"{_BEGINS}([A-Ea-e])([1-9])(?= ?[给打得扣])"), r"\g<1>0\2"),
     (phrase(f"{_BEGINS}([0-9])[hH]([0-5]?[0-9])m(?:ins?)?{_ENDS}"), r"\1小时\2分钟"),
-    (phrase(rf"{_BEGINS}([0-9](?:\.5)?) ?(?:H|hrs?|hours?){_ENDS}"), r"\1小时"),
+    (phrase(rf"{_BEGINS}(?<!在)([0-9](?:\.5)?) ?(?:H|hrs?|hours?){_ENDS}(?!会议|[室厅])"), r"\1小时"),
     (phrase(f"(?<=[0-9]) ?mins{_ENDS}"), "分钟"),
     (phrase(rf"(?<=[上中下]午|[早晚]上)(1?[0-9])[.；]([0-5][05]){_ENDS}{_NO_MEASURE}(?![号日])"), r"\1:\2"),
     (
@@ -43,20 +52,21 @@ _WAYS: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ...] 
     ),
     (
         phrase(
-            rf"{_BEGINS}(?P<month>{_MONTH})(?:[./]|月(?![0-9]+[-~—][0-9]+[号日]))(?P<first>[0-9]{{1,2}})[-~—](?P<last>[0-9]{{1,2}})"
+            rf"{_BEGINS}(?<![午天])(?<![早晚]上|周[一二三四五六日])(?P<month>{_MONTH})(?:[./]|月(?![0-9]+[-~—][0-9]+[号日]))(?P<first>[0-9]{{1,2}})[-~—](?P<last>[0-9]{{1,2}})"
             f"{_ENDS}{_NO_MEASURE}{_NO_PROBLEMS}(?!月)[号日]?"
         ),
         _days,
     ),
 )
-_MAY_HAVE_ONE = phrase("[0-9][-~— ./；A-Za-z]|[0-9]{6}")
+_TO_SOMEBODY = phrase("(?:发给|[问让催])[^，。：]{2,8}：")
+_MAY_HAVE_ONE = phrase("[0-9][-~— ./；，。A-Za-z]|20[2-4][0-9]|[月A-Ea-e][0-9]")
 
 
 def written_out(text: str) -> str:
     """Words for others go out as they were said."""
     if not _MAY_HAVE_ONE.search(text):
         return text
-    for_others = FOR_OTHERS.search(text)
+    for_others = FOR_OTHERS.search(text) or _TO_SOMEBODY.search(text)
     end = for_others.end() if for_others else len(text)
     own = text[:end]
     for jotted, in_full in _WAYS:
