@@ -10,24 +10,18 @@ from bot.chat import NOTHING, Button, Card, Reply
 from bot.conversation import less_leave, quoting, whom
 from bot.conversation.about_himself import NOT_THERE
 from bot.conversation.by_themselves import NOTED
-from bot.conversation.just_confirmed import IS_OUT
 from bot.conversation.just_said import JUST
 from bot.conversation.missed import keep_as_missed
+from bot.conversation.one_sentence import SENTENCES
 from bot.conversation.own_record import Revocable, last_meeting, last_own
 from bot.conversation.router import Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.conversation.useful import useful_now
 from bot.domain.activity import COUNTED, EVENT_NAMES, THERE, Activity, Event, due_people
-from bot.language.choice.still_to_do import GIVEN_UP, NO_LEAVE_NEEDED, NOT_YET
-from bot.language.context.following import OF_WHAT
-from bot.language.context.particulars import Tone
-from bot.language.exactly.not_to_tell import NOT_TOLD
-from bot.language.exactly.which_branches import NOT_COUNTED
-from bot.language.exactly.word_of_mouth import BY_WORD_OF_MOUTH, PRAISE
+from bot.language.context.tone import Tone
 from bot.language.intents import SAID, Intent
 from bot.language.marking.cues import Cue
-from bot.language.pruning.standing import MENTIONED, NOT_HIS_STUDY
 from bot.store.work import Work
 
 routes = Router()
@@ -298,52 +292,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "not held": _not_held,
     "by when": _by_when,
     NOTED: lambda message, _work: Reply(message.slots["says"]),
-    NOT_HIS_STUDY: _nothing_more("没有登记。自学只记本人说的，请这位同志自己跟我说一声。"),
-    NOT_TOLD: _nothing_more("好的，不转告，这句话也没有登记。"),
-    BY_WORD_OF_MOUTH: _nothing_more("好的，不记问题，也不通知支部。"),
-    PRAISE: _nothing_more("亮点我这里不记，也没有记成问题。要告诉支部，请说“转告某某：……”。"),
-    GIVEN_UP: _nothing_more("好的，没有办，还是原来那样。"),
-    MENTIONED: _nothing_more("知道了，这句没有登记。要登记的话，请单独说一句，如“补学完了”“周五学习请假”。"),
-    NOT_YET: _nothing_more(wording.NOT_DONE_YET),
-    NO_LEAVE_NEEDED: _nothing_more("好的。不耽误参加就不用在这里请假，这次没有登记。"),
-    "chair to come": _nothing_more("主持人不用先报，也没有通知他本人。开完登记时说一句“某某主持”就行。"),
-    "will come": _nothing_more("好的。您没有请假，到了说“签到”就行。"),
-    "will come then": _nothing_more("那一次您没有请假，照常参加就行。"),
-    "no leave yet": _nothing_more("好的，没有给您请假。定下来再说一声就行，事后也能补。"),
-    "a meeting to log": _nothing_more("好的。请说哪天、什么会、谁没到，如“上周三开了支委会，都到了”。"),
-    "whose make-up": _nothing_more("没有登记。是哪位同志补的，请说全名，如“张明上周五的学习补完了”。"),
-    "back from leave": _nothing_more(
-        "好的。假到期就自动结束，不用销假；提前回来的，请说“撤回请假”。落下的学习可以问“我要补哪些”。"
-    ),
-    "whose check-in": _nothing_more("没有签到。是哪位同志到了，请说全名，如“给张明签到”。"),
-    "whose leave": _nothing_more("没有登记。是哪位同志请假，请说全名，如“张明明天的学习请假，要开庭”。"),
-    "service ahead": _nothing_more(
-        "还没有做的，现在不登记，也不用预告。做完说一声就行，如“今天去社区做志愿服务，两个小时”。"
-    ),
-    "who logs a talk": _nothing_more(
-        "一般由找人谈的一方登记，一次谈话登记一次就行，如“我和张明谈了话”。只记对象和时间，不记内容。"
-    ),
-    NOT_COUNTED: _nothing_more(
-        "这个我没有按支部统计。能按支部查的有：开会和学习、党费、学时、整改、各项得分。"
-    ),
-    "who stands in": _nothing_more(
-        "批假不用转交：本支部同志的假，书记和副书记本来都能批，说“批准某某请假”就行。您自己不在的日子，请另外请假。"
-    ),
-    "closed by mistake": _nothing_more(
-        "没有改动：只有24小时内您最后办的一件事能撤销。问题其实还在的，可以说“1号回头看又反弹了”（换成那一条的编号），确认后支部重新整改。"
-    ),
-    IS_OUT: _nothing_more(
-        "已经发出的撤不回，也改不了。要更正或补充，请把新的话再发一次，如“通知大家：更正，改为下周一交”。"
-    ),
-    "restore": _nothing_more("撤销了的不能直接恢复，请把那件事再说一遍，我重新登记。"),
-    "more why of leave": _nothing_more(
-        "事由请带上名字问，如“某某为什么请假”。只登记公务、病假、家事、其他四类。"
-    ),
-    "more rest": _nothing_more("刚才问的，登记的就是这些。"),
-    "more detail": _nothing_more("刚才问的，登记的就是这些，没有更详细的了。"),
-    "more what": _nothing_more(OF_WHAT),
-    "more why": _nothing_more("原因我这里没有登记。想知道哪里扣了分，可以问“为什么扣分”。"),
-    "more picture": _nothing_more("这件事没有图。得分有图，可以说“我们几分，发张图”。"),
+    **{kind: _nothing_more(says) for kind, says in SENTENCES.items()},
 }
 
 

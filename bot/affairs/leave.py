@@ -311,15 +311,9 @@ def _grant(work: Work, house: House, leave: Leave, person: Person) -> None:
 
 
 def counted_as_there(work: Work, house: House, leave: Leave, person: Person) -> list[Activity]:
-    """The logged meetings in its time that have him as present."""
+    """The logged meetings in its time that have him as present. Who need not come is not among the 全到."""
     logged = (one for one in _sessions(work, house, leave, person) if one.present is not None)
-    due = (one for one in logged if not person.is_exempt(one.held_on) or _is_named(work, one, person))
-    return [one for one in due if _was_at(work, one, person, leave)]
-
-
-def _is_named(work: Work, session: Activity, person: Person) -> bool:
-    """Who need not come is not among the 全到."""
-    return work.records.attendance_of(session.id, person.account) is not None
+    return [one for one in logged if not person.is_exempt(one.held_on) and _was_at(work, one, person, leave)]
 
 
 def _was_at(work: Work, session: Activity, person: Person, leave: Leave) -> bool:

@@ -6,6 +6,7 @@ from bot.conversation import not_of_it, set_aside, waiting
 from bot.conversation.joining import joined
 from bot.conversation.router import Message
 from bot.domain.refusal import ConfirmationExpired, ConfirmationLate
+from bot.language.context.replies import quotes
 from bot.language.intents import Intent, Reading
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -53,7 +54,7 @@ def with_word_of(card: Pending, message: Message, reply: Reply, work: Work, *, w
         set_aside.keep(message, work, card)
     kept = [one for one in set_aside.cards(message, work) if one.token == card.token]
     is_done_anew = wrote and any(one["intent"] == message.intent for one in card.readings)
-    if not kept or is_done_anew or f"“{card.shown}”" in reply.text:
+    if not kept or is_done_anew or quotes(reply.text, card.shown):
         return reply
     when = wording.day(card.asked_at.date())
     word = f"另外，您{when}说的“{card.shown}”当时没有点确认，还没有登记。"

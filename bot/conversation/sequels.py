@@ -13,8 +13,8 @@ from bot.domain.activity import Reason, State
 from bot.language.context import replies
 from bot.language.context.about_it import remarks
 from bot.language.context.errands import hands_it_over_himself
-from bot.language.context.particulars import Tone
 from bot.language.context.referring import is_only_a_day
+from bot.language.context.tone import Tone
 from bot.language.exactly import addressing, for_others
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.exactly.gist_slots import is_office

@@ -18,7 +18,6 @@ from bot.conversation import (
     binding,
     called_off,
     faults_changed,
-    gone_on,
     in_a_group,
     in_pieces,
     last_exchange,
@@ -42,17 +41,14 @@ from bot.conversation import (
     worries,
 )
 from bot.conversation.as_typed import or_as_typed
+from bot.conversation.beside_what_waits import beside_what_waits
 from bot.conversation.branch_in_hand import has_turned_to_another
 from bot.conversation.calling_back import called_back, never_confirmed
-from bot.conversation.card_or_not import (
-    afresh,
-)
 from bot.conversation.card_reworded import (
     as_a_yes,
     come_back_to,
     for_other_people,
     of_those_on_leave,
-    one_change,
     to_another_star,
     with_another_plan,
 )
@@ -61,7 +57,6 @@ from bot.conversation.handling import as_it_is_read, own_matter, together
 from bot.conversation.hearing import Heard, Listener, MustWrite, Sense, unread
 from bot.conversation.in_a_row import InARow
 from bot.conversation.in_private import discreetly, inviting
-from bot.conversation.joining import joined
 from bot.conversation.lapsing import YES_OR_NO, not_lapsed, unnoticed, with_word_of
 from bot.conversation.leave_ruled import relents
 from bot.conversation.leaves_sorted import with_those_on_the_card
@@ -73,18 +68,16 @@ from bot.conversation.redrafting import with_other_words
 from bot.conversation.router import Message, Router
 from bot.conversation.scene import takes_back
 from bot.conversation.second_try import or_rather
-from bot.conversation.settled import is_as_before, what_comes_of_it
+from bot.conversation.settled import what_comes_of_it
 from bot.conversation.spelt_out import spelt_out
 from bot.conversation.those_shown import of_those_shown
 from bot.conversation.to_what_waits import what_it_is_to_it
 from bot.domain.people import Person, Roster
 from bot.domain.refusal import NothingPending, NotOnRoster, Refusal
-from bot.language.cards.few_words import is_a_command
-from bot.language.choice.offering import CARDS, only_asks
+from bot.language.choice.offering import only_asks
 from bot.language.intents import (
     Intent,
     PartSaid,
-    Settles,
     Understanding,
 )
 from bot.language.marking.cues import Cue
@@ -306,7 +299,7 @@ class Dialogue:
             message, understanding = named
         last_question.remember(message.address, message.text, understanding, message.at, work)
         with work.savepoint():
-            reply = self._answer(message, understanding, pending, work)
+            reply = beside_what_waits(message, understanding, pending, work)
             settled = pending is not None and waiting.current(message, work) is None
             return set_aside.with_reminder(message, reply, work) if settled else reply
 
@@ -321,60 +314,6 @@ class Dialogue:
         heard = heard._replace(sense=heard.sense.otherwise or heard.sense)  # it needs its scene
         part = replace(self._message(heard, message.sender), is_pieced=is_pieced)
         return without_a_scene.answered(part, heard.sense, work) or self._in_context(part, heard.sense, work)
-
-    def _answer(
-        self, message: Message, understanding: Understanding, pending: Pending | None, work: Work
-    ) -> Reply:
-        if pending is not None and gone_on.is_only_beside_it(message, pending):
-            is_its_own = is_a_command(understanding)
-            return (
-                own_matter(message, understanding, work)
-                if is_its_own
-                else Reply(waiting.keeps_waiting(pending))
-            )
-        if pending is not None and gone_on.is_another_of_its_kind(message, understanding, pending):
-            return own_matter(message, understanding, work)
-        if pending is not None and (changed := one_change(message, pending)) is not None:
-            return what_comes_of_it(message, understanding, pending, changed, work)
-        instead = afresh(message, message.reader) if pending is not None else None
-        if instead is None and pending is not None and pending.shown and message.tap is None:
-            instead = said_anew.in_its_stead(message, waiting.waits(pending))
-        if pending is not None and instead is not None:
-            if pending.shown and instead[0].intent in CARDS:  # the new card says that it takes its place
-                return own_matter(*instead, work)
-            work.pending.drop(pending.address)
-            dropped = Reply(waiting.dropped(pending)) if pending.shown else NOTHING
-            return joined([dropped, own_matter(*instead, work)])
-        settled = what_it_is_to_it(message, understanding, pending, work) if pending is not None else None
-        is_answered = settled is not None and settled.how in (Settles.CONFIRM, Settles.CANCEL)
-        if (
-            pending is not None
-            and not is_answered
-            and (back := among_cards.come_back_to(message, pending, work))
-        ):
-            return back
-        instead = (
-            gone_on.not_the_card(message, understanding, pending, settled) if pending is not None else None
-        )
-        if instead is not None:
-            return own_matter(*instead, work)
-        if (
-            pending is None
-            or settled is None
-            or gone_on.is_left_behind(message, settled, pending, understanding, work)
-        ):
-            if pending is not None and gone_on.is_over(pending, settled, understanding):
-                work.pending.drop(pending.address)
-            return own_matter(message, understanding, work)
-        finds_nothing = settled.how is Settles.ASIDE or is_as_before(settled, pending)
-        finds_nothing = finds_nothing or out_of_sight.may_put_right_a_later_deed(
-            message, pending, settled, work
-        )
-        if finds_nothing and (
-            own := not_of_it.as_its_own(message, understanding, pending, settled.how, work)
-        ):
-            return own
-        return what_comes_of_it(message, understanding, pending, settled, work)
 
     def _message(self, heard: Heard, speaker: Person) -> Message:
         incoming = heard.incoming

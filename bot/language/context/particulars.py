@@ -7,7 +7,6 @@ import re
 from collections.abc import Sequence
 from datetime import date, timedelta
 from decimal import Decimal
-from enum import Enum, auto
 
 from bot.domain.calendar import WorkCalendar
 from bot.domain.ledger import PLEDGE_STEP_NAMES, PledgeStep
@@ -15,12 +14,11 @@ from bot.domain.people import Roster
 from bot.domain.standard import Standard
 from bot.language.cards.meeting_changes import with_topic
 from bot.language.context import pointing, referring, verdicts
+from bot.language.context.tone import BRIEF, Tone, tone_of
 from bot.language.context.which_year import names_last_year
 from bot.language.exactly import doubts
 from bot.language.handbook.rule_questions import RuleQuestion, rule_question
 from bot.language.intents import Slots
-from bot.language.marking import mood
-from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.numbers import small
 from bot.language.phrase import phrase
 from bot.language.slots import deciding, findings
@@ -28,10 +26,7 @@ from bot.language.slots.findings import severity_of
 from bot.language.slots.inspection import time_of_it, who_inspects
 from bot.language.slots.pledging import step_named
 from bot.language.slots.room import Room, room_told
-from bot.language.slots.study import praises
-from bot.language.text.closing import closes_with_thanks, only_closes
 from bot.language.text.likeness import likest_of
-from bot.language.weighed.talk import is_only_in_court, is_polite
 
 _ANOTHER_PART = phrase("[上中]午|[早晚]上|[今明][早晚]")
 _THE_DAYS_SUM = phrase(
@@ -61,7 +56,6 @@ _ONLY_CATCHING_UP = phrase(
     "(?:那|如果|要是|都|全部?|把?[缺漏欠]的会?)*补[上登录了齐开报]{1,2}的?话?[，能可会后]"
 )
 _BECAUSE = phrase(r"(?:因为?|由于|原因(?:是|：|:)?)(.{2,60}?)(?:，|。|$)")
-_THANKS = phrase("^[^学课会]{0,20}(?:唔该|谢谢|多谢|感谢|辛苦|麻烦[你您]了|添麻烦了)[^学课会]{0,4}$")
 _RECORDS = {
     **{kind: phrase(kind) for kind in ("党费", "创绩", "评分", "申报")},
     "志愿服务": phrase("志愿"),
@@ -70,26 +64,6 @@ _RECORDS = {
     **{kind: phrase(f"(?<!不是){kind}(?![留不别照保了过])") for kind in ("签到", "补学")},
 }
 """Those that a message names by words of their own."""
-BRIEF = 6
-"""莫记, 别登了: so short it can only be about what was just done."""
-
-
-_TAKES_HIS_LEAVE = phrase("^(?:[行好]了?，?)?没(?:别的|其[他它]的?)事儿?了|^[^，。 ]{0,3}[， ]?(?i:栓q|3q)$")
-
-
-class Tone(Enum):
-    """Of words that want nothing done."""
-
-    POLITE = auto()
-    EXCUSES = auto()
-    CONTENT = auto()
-    THANKS = auto()
-    DENIES = auto()
-    FORWARDED = auto()
-    SUPPOSES = auto()
-    PRAISES = auto()
-    ASKS = auto()
-    UNKNOWN = auto()
 
 
 _NOBODY = Roster()
@@ -145,26 +119,7 @@ class Particulars:
 
     @property
     def tone(self) -> Tone:
-        words = self._words
-        if is_polite(words):
-            return Tone.POLITE
-        if only_closes(words):
-            return Tone.THANKS if closes_with_thanks(words) else Tone.CONTENT
-        if is_only_in_court(words):
-            return Tone.EXCUSES
-        if mood.forwarded(words):
-            return Tone.FORWARDED
-        if _TAKES_HIS_LEAVE.search(words):
-            return Tone.THANKS
-        if mood.asks(words) and not self.is_brief:
-            return Tone.ASKS
-        if mood.supposes(words):
-            return Tone.POLITE if DeedCue.WANTS_A_MOMENT.is_in(words) else Tone.SUPPOSES
-        if _THANKS.search(words) and not mood.asks(words):
-            return Tone.THANKS
-        if mood.denies(words) and not mood.makes_sure(words):
-            return Tone.DENIES
-        return Tone.PRAISES if praises(words) else Tone.UNKNOWN
+        return tone_of(self._words)
 
     @property
     def is_brief(self) -> bool:
