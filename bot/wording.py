@@ -43,6 +43,7 @@ PRESENCE_NAMES: dict[Presence, str] = {
 
 DISCLAIMER = "过程数据，以机关党委公布为准。"
 """Stands below every running score [scoring 28]."""
+LEFT_AS_IT_WAS = "好的，没有办，还是原来那样。"
 NOT_DONE_YET = "好的，这次没有登记。做完了再告诉我。"
 
 

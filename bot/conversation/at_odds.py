@@ -5,8 +5,8 @@ from collections.abc import Sequence
 from bot.affairs import problems
 from bot.conversation.problem_named import by_words, open_ones
 from bot.conversation.router import Message
+from bot.domain import permissions
 from bot.domain.case import Case
-from bot.domain.people import Role
 from bot.language.context import called_twice
 from bot.language.context.called_twice import ProblemCalled
 from bot.language.intents import WRITES, Intent, Understanding
@@ -33,7 +33,7 @@ def at_odds(message: Message, read: Understanding, work: Work) -> str:
     branch = called.branch if called else called_twice.whose_it_is(said)
     if not by.roles and branch not in ("", by.branch):
         return f"没有办：您说的是{branch}，您只能办{by.branch}的。是本支部的话，不用说支部，再说一遍就行。"
-    if intents <= _VERDICTS and by.roles.isdisjoint((Role.FULL_TIME_DEPUTY, Role.INSPECTOR)):
+    if intents <= _VERDICTS and not permissions.may_give_verdicts(by):
         return ""  # he is told who decides
     each = _each_that_is_called(message, called, work) if called else []
     told = "；".join(f"{one.item.branch}{problems.label(one.item)}" for one in each[:MOST_TOLD])

@@ -9,12 +9,8 @@ from bot.conversation import (
     said_anew,
     waiting,
 )
-from bot.conversation.card_or_not import (
-    afresh,
-)
-from bot.conversation.card_reworded import (
-    one_change,
-)
+from bot.conversation.card_or_not import afresh
+from bot.conversation.card_reworded import one_change
 from bot.conversation.handling import own_matter
 from bot.conversation.joining import joined
 from bot.conversation.router import Message
@@ -22,10 +18,7 @@ from bot.conversation.settled import is_as_before, what_comes_of_it
 from bot.conversation.to_what_waits import what_it_is_to_it
 from bot.language.cards.few_words import is_a_command
 from bot.language.choice.offering import CARDS
-from bot.language.intents import (
-    Settles,
-    Understanding,
-)
+from bot.language.intents import Settles, Understanding
 from bot.store.pendings import Pending
 from bot.store.work import Work
 

@@ -50,7 +50,7 @@ from bot.language.slots.whose_leave import speaks_of_himself, without_messengers
 from bot.language.text.normalise import clean
 
 LEFT_AS_IT_IS = {
-    Wavers.NOT_WANTED: "好的，没有办，还是原来那样。",
+    Wavers.NOT_WANTED: wording.LEFT_AS_IT_WAS,
     Wavers.UNCLEAR: "没有办：没听明白是哪几条。请直接说编号，如“1号、2号……”。",
     Wavers.NOT_DONE: wording.NOT_DONE_YET,
     Wavers.LATER: "好的，现在不登记。到时候再告诉我。",

@@ -16,7 +16,7 @@ SENTENCES: Mapping[str, str] = {
     NOT_TOLD: "好的，不转告，这句话也没有登记。",
     BY_WORD_OF_MOUTH: "好的，不记问题，也不通知支部。",
     PRAISE: "亮点我这里不记，也没有记成问题。要告诉支部，请说“转告某某：……”。",
-    GIVEN_UP: "好的，没有办，还是原来那样。",
+    GIVEN_UP: wording.LEFT_AS_IT_WAS,
     MENTIONED: "知道了，这句没有登记。要登记的话，请单独说一句，如“补学完了”“周五学习请假”。",
     NOT_YET: wording.NOT_DONE_YET,
     NO_LEAVE_NEEDED: "好的。不耽误参加就不用在这里请假，这次没有登记。",

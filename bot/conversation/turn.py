@@ -7,7 +7,7 @@ There is no dialogue state machine: between two messages at most one thing is ke
 from dataclasses import replace
 from functools import partial
 
-from bot import refusals
+from bot import refusals, wording
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Incoming, Reply
 from bot.conversation import (
@@ -284,7 +284,7 @@ class Dialogue:
             and not (takes_back(message, work) or relents(message, work))
         ):
             if message.says(Cue.GIVES_UP_CHANGING):
-                return Reply("好的，还是原来那样。")
+                return Reply(wording.LEFT_AS_IT_WAS)
             raise NothingPending
         new = (
             sense.goes_on and not points_at_one(message, pending) and not has_turned_to_another(message, work)

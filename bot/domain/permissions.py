@@ -259,6 +259,11 @@ def require_proposing(person: Person) -> None:
         raise NotAllowed("机关党委办公室或专职副书记")
 
 
+def may_give_verdicts(person: Person) -> bool:
+    """On some problem: on its rectification, on more time, or on an objection."""
+    return bool(person.roles & {Role.INSPECTOR, *PROPOSING})
+
+
 def require_publishing(person: Person) -> None:
     """Raises NotAllowed unless the person may publish: the organ committee's secretary."""
     if Role.ORGAN_SECRETARY not in person.roles:

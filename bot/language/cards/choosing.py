@@ -78,14 +78,15 @@ def offered(text: str, waiting: Waiting) -> int | None:
     return next((at for at, choice in enumerate(waiting.choices) if choice.label == words), None)
 
 
+A_PLACE = 4
+"""头一个: so many characters at most."""
+
+
 def by_its_place(text: str, waiting: Waiting) -> int | None:
     """Of words that say no more than that."""
     words = text.strip(" 。.，,吧呀啊")
     labels = [choice.label for choice in waiting.choices]
     return _pointed_at(words, labels) if len(words) <= A_PLACE else None
-
-
-A_PLACE = 4
 
 
 def chosen(words: str, waiting: Waiting) -> int | None:

@@ -10,13 +10,13 @@ from bot.language.marking.mood import asks
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-_VERB_FIRST = "(?:我?不?(?:同意|批准)|驳回|签收|通过|退回|提交|撤销|取消|把)?"
+_VERB_FIRST = "(?:我?不?(?:同意|批准|采纳)|驳回|签收|通过|退回|提交|撤销|取消|把)?"
 _ITS_BRANCH = phrase(f"{_VERB_FIRST}({BRANCH})")
 _A_STEP = phrase(
     f"{_VERB_FIRST}的?(?:(?P<number>[0-9]{{1,3}})号)?的?(?P<matter>[^，。；： ]{{0,14}}?)(?P<is_named>的?问题|那[条个])?的?"
-    "(?:已经?|我)?(?:(?:验收)?不?通过|销号|退回|整改完|改[好完]|(?:申请)?延期|签收|$)"
+    "(?:已经?|我)?(?:(?:验收)?不?通过|销号|退回|整改完|改[好完]|(?:申请)?延期|签收|异议|$)"
 )
-_TAKES_A_STEP = phrase("通过|销号|退回|整改完|改[好完]|延期|签收")
+_TAKES_A_STEP = phrase("通过|销号|退回|整改完|改[好完]|延期|签收|(?<=[号的部])异议")
 _OF_SEVERAL = phrase("[和跟及与、都也]|还有|一[起并]|通知|告诉|提醒|催")
 _OF_ITS_OWN = phrase(
     f"{_VERB_FIRST}{BRANCH}(?![要在借也和跟与、占用]|.*(?:联合|共建))[^，。 ]{{0,6}}(?:假|问题|{EVENT}(?:取消|改|地点|推|$))"

@@ -203,9 +203,8 @@ def _named(text: str, waiting: Sequence[Awaiting], marked: Marked, *, in_view: b
     said = as_days(marked(text))
     numbers |= {one.name for one in said.known()}
     days = {one.on(said.today, Tense.FUTURE, said.calendar) for one in said.values(DAY)}
-    whole = set(said.values(BRANCH)) - {
-        one.branch for one in waiting if one.number in numbers
-    }  # 三支部1号2号
+    # 三支部1号2号 is not all of that branch
+    whole = set(said.values(BRANCH)) - {one.branch for one in waiting if one.number in numbers}
     alike = [one for one in waiting if one.reason is not None and one.reason is away.reason(text)]
     return (
         [

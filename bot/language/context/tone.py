@@ -6,7 +6,7 @@ from bot.language.marking import mood
 from bot.language.marking.deed_cues import DeedCue
 from bot.language.phrase import phrase
 from bot.language.slots.study import praises
-from bot.language.text.closing import closes_with_thanks, only_closes
+from bot.language.text.closing import has_thanks, only_closes
 from bot.language.weighed.talk import is_only_in_court, is_polite
 
 _THANKS = phrase("^[^学课会]{0,20}(?:唔该|谢谢|多谢|感谢|辛苦|麻烦[你您]了|添麻烦了)[^学课会]{0,4}$")
@@ -34,7 +34,7 @@ def tone_of(words: str) -> Tone:
     if is_polite(words):
         return Tone.POLITE
     if only_closes(words):
-        return Tone.THANKS if closes_with_thanks(words) else Tone.CONTENT
+        return Tone.THANKS if has_thanks(words) else Tone.CONTENT
     if is_only_in_court(words):
         return Tone.EXCUSES
     if mood.forwarded(words):

@@ -31,5 +31,5 @@ def only_closes(words: str) -> bool:
     return is_made_of_them and _ANY_OF_THEM.search(said) is not None and not _GREETS_OR_ASKS.search(said)
 
 
-def closes_with_thanks(words: str) -> bool:
-    return only_closes(words) and _ANY_THANKS.search(words.lower()) is not None
+def has_thanks(words: str) -> bool:
+    return _ANY_THANKS.search(words.lower()) is not None
