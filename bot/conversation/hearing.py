@@ -138,6 +138,8 @@ class Listener:
             return Heard(incoming, roster, speaker, text, NO_SENSE)
         reader = self.reader(roster)
         text = text if speaker.offices else own_line(text, speaker.name)  # an officer reports the whole list
+        if incoming.tap is None and (paper := reader.pasted(text, speaker, incoming.at, reader.closely)):
+            return Heard(incoming, roster, speaker, paper.words, Sense(paper.for_a_card()), text)
         point = text if incoming.tap else reader.to_the_point(text, speaker, incoming.at)
         point = (
             point

@@ -9,10 +9,12 @@ from bot.language.context.following import OF_WHAT
 from bot.language.exactly.not_to_tell import NOT_TOLD
 from bot.language.exactly.which_branches import NOT_COUNTED
 from bot.language.exactly.word_of_mouth import BY_WORD_OF_MOUTH, PRAISE
+from bot.language.pasted.reading import SIGNED_UP
 from bot.language.pruning.standing import MENTIONED, NOT_HIS_STUDY
 
 SENTENCES: Mapping[str, str] = {
     NOT_HIS_STUDY: "没有登记。自学只记本人说的，请这位同志自己跟我说一声。",
+    SIGNED_UP: "收到，名单上没有人请假。报名不用登记，到时候各自说“签到”，或者开完由您一句话登记。",
     NOT_TOLD: "好的，不转告，这句话也没有登记。",
     BY_WORD_OF_MOUTH: "好的，不记问题，也不通知支部。",
     PRAISE: "亮点我这里不记，也没有记成问题。要告诉支部，请说“转告某某：……”。",

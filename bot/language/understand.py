@@ -50,8 +50,9 @@ from bot.language.marking.marks import BRANCH, DAY, MarkKind, Marks
 from bot.language.marking.mood import Mood, forwarded, speaks_of_somebody
 from bot.language.marking.names import Directory
 from bot.language.marking.numbers import mark_numbers
-from bot.language.marking.said import Said, reading
+from bot.language.marking.said import Said
 from bot.language.marking.subjects import Subjects
+from bot.language.pasted.reading import MAY_BE_PASTED, Pasted, as_pasted, without_what_it_decided
 from bot.language.phrase import phrase
 from bot.language.plain_forms import in_plain_forms
 from bot.language.plain_forms.likewise import each_in_full
@@ -68,19 +69,18 @@ from bot.language.slots.findings import findings, lists_findings, rates_a_fault
 from bot.language.slots.in_parts import added_up
 from bot.language.slots.materials import cited, link_in, names_material, of_material
 from bot.language.slots.occasions import each_occasion
-from bot.language.slots.resolving import without_outcome
 from bot.language.slots.telling import with_notice
-from bot.language.slots.topics import take_topic
 from bot.language.text.courtesy import without_courtesy
 from bot.language.text.misheard import as_meant
 from bot.language.text.normalise import as_restarted, clean, without_pictures
+from bot.language.text.padding import closed_up
 from bot.language.text.secrecy import must_not_enter
 from bot.language.text.shorthand import written_out
 from bot.language.text.tables import as_sentences
 from bot.language.weighed.dictation import as_dictated, with_its_pauses
 from bot.language.weighed.matters import Weigh, matters
 from bot.language.weighed.talk import settled
-from bot.language.weighed.which import LONGEST, likely
+from bot.language.weighed.which import likely
 
 REFRAIN, REFRAINS = 20, 2_000
 """So many characters may be said by many alike, and so many readings of them are remembered."""
@@ -90,11 +90,11 @@ OF_ONE_TURN = 64
 _SENDS_SOMEBODY = phrase("([一-鿿]{2,3}?)[，, ]?你去(?:催|叫|喊|问|找)")
 _ONLY_EXPORTS = phrase("导出[^，。；？ ]{2,20}登记。?")
 """The title of a register, whatever deed it resembles."""
-_MAY_BE_A_MEETING = phrase("[会课学]|党日|评议")
 _CALLS_UPON = phrase(r"@(\w{2,4})\s[^我@]*(?:你|自己|记得)")
 
 
 Abridge = Callable[[Said, Understanding, Read], Understanding]
+ReadOf = Callable[[str, Person, datetime], Understanding]
 Position = tuple[object, ...]
 
 
@@ -127,6 +127,17 @@ class Reader:
 
         A few words that name nobody mean the same from everybody in a like position: 签到 is read once, not 300 times.
         """
+        paper = self.pasted(text, speaker, at, self._plainly)
+        return paper.understanding if paper else self._plainly(text, speaker, at)
+
+    def pasted(self, text: str, speaker: Person, at: datetime, read: ReadOf) -> Pasted | None:
+        """A notice, minutes or a list, of somebody who keeps them."""
+        if not speaker.offices or not MAY_BE_PASTED.search(text):
+            return None
+        marked, names = partial(self.marked, speaker=speaker, at=at), self._roster.names
+        return as_pasted(closed_up(text, names), names, marked, lambda frame: read(frame, speaker, at))
+
+    def _plainly(self, text: str, speaker: Person, at: datetime) -> Understanding:
         text = self._as_no_letter(text, speaker, at)
         plain = without_courtesy(text)
         if plain != text and is_a_matter(text, found := self._as_typed(plain, speaker, at)):
@@ -135,7 +146,7 @@ class Reader:
 
     def _as_no_letter(self, text: str, speaker: Person, at: datetime) -> str:
         """Its body, where that is a matter. In a verdict, who is named may be the one that it is of."""
-        text = each_in_full(text, speaker)
+        text = each_in_full(closed_up(text, self._roster.names), speaker)
         impersonal = without_formulas(text)
         body = its_body(
             impersonal, speaker, at.date(), lambda: self._roster.members(speaker.branch, at.date())
@@ -224,7 +235,8 @@ class Reader:
             handed_over = of_material(self.whole(text.replace(link, ""), speaker, at), link)
             if handed_over is not None:
                 return Understanding((handed_over,))
-        reported = self._without_outcome(text, speaker, at, marks)
+        marked, rest = partial(self.marked, speaker=speaker, at=at), partial(self._read, marks=marks)
+        reported = without_what_it_decided(text, self._names, marked, partial(rest, speaker=speaker, at=at))
         if reported is not None:
             return reported
         plain = clean(as_sentences(text) if "\n" in text else text)
@@ -272,23 +284,6 @@ class Reader:
         """@高翔 到了自己签; 夏雨你去催催他"""
         called = _CALLS_UPON.match(text) or _SENDS_SOMEBODY.match(clean(text).lstrip("，。！ "))
         return called is not None and self._people.is_name(called[1])
-
-    def _without_outcome(
-        self, text: str, speaker: Person, at: datetime, marks: Marks
-    ) -> Understanding | None:
-        """A meeting that is reported with what it decided: days, names and meetings in there are no matters of their own."""
-        rest = without_outcome(text, self._names) if _MAY_BE_A_MEETING.search(text, 0, LONGEST) else text
-        if rest == text:
-            return None
-        found = self._read(rest, speaker, at, marks)
-        if not found.readings or any(one.intent is not Intent.LOG_MEETING for one in found.readings):
-            return None
-        first, *others = found.readings
-        topic = None if "topic" in first.slots else take_topic(self.marked(text, speaker, at))[0]
-        if topic is None or others:
-            return found
-        about = reading(Intent.LOG_MEETING, topic=topic.text, party_work=topic.party_work or None).slots
-        return replace(found, readings=(Reading(first.intent, {**first.slots, **about}),))
 
     def _small_talk(self, whole: Said) -> Reading:
         about = kind(whole.words)

@@ -83,6 +83,7 @@ _NEVER = phrase(
     "(?<!自我)批评(?!和自我)|检讨|反省|剖析|处分|警告|记过|诫勉|违纪|违法|立案|举报|涉嫌|吵|[病癌]|住院|手术|怀孕|离婚|贫困|欠债|工资|身份证|不服|意见不一"
 )
 """Held against persons, or of how they are and what they have."""
+_OF_A_RULE = phrase("纪律处分条例|政务处分法|批评与自我批评")
 _SUMMED_UP = phrase("(?:发言(?:要点|摘要|情况)|讨论情况)(?:改成|改为|应该?是|是)?[：:]?")
 _ALL_SAY = phrase(
     "(?:大家|会议|与会(?:同志|党员|人员)|(?:同志|委员|党员)们)(?:一致|普遍|都)?(?:认为|表示|提出|建议|指出|强调)"
@@ -108,7 +109,7 @@ def outcome(text: str, names: Collection[str] = ()) -> Proceedings:
     told = list(_of_nobody(_told(text, names), names))
     points = [words for words in _of(told, POINT) if not any(name in words for name in names)]
     speeches = any(one.kind == SPEECH for one in told)
-    return Proceedings(_kept(_of(told, TOPIC)), _kept(points), _kept(_of(told, RESOLUTION)), speeches)
+    return Proceedings(kept(_of(told, TOPIC)), kept(points), kept(_of(told, RESOLUTION)), speeches)
 
 
 def without_outcome(text: str, names: Collection[str] = ()) -> str:
@@ -143,10 +144,10 @@ def _of(told: Iterable[_Told], kind: str) -> list[str]:
     return [words for one in told if one.kind == kind for words in one.texts]
 
 
-def _kept(found: Iterable[str]) -> tuple[str, ...]:
+def kept(found: Iterable[str]) -> tuple[str, ...]:
     """Without what must not be kept, without doubles, and short."""
     texts = (_AROUND.sub("", without_numbers(one)) for one in found)
-    fit = (one for one in texts if 1 < len(one) <= LONGEST and not _NEVER.search(one))
+    fit = (one for one in texts if 1 < len(one) <= LONGEST and not _NEVER.search(_OF_A_RULE.sub("", one)))
     return tuple(dict.fromkeys(fit))[:MOST]
 
 
@@ -167,13 +168,13 @@ def _told(text: str, names: Collection[str]) -> list[_Told]:
             heading = ""
         if heading:
             words = whole[label.end() :] if label is not None else whole
-            found.append(_Told(heading, tuple(_items(words)), (whole,)))
+            found.append(_Told(heading, tuple(items_of(words)), (whole,)))
         else:
             found += _in_words(whole)
     return found
 
 
-def _items(words: str) -> Iterator[str]:
+def items_of(words: str) -> Iterator[str]:
     """1. … 2. …; what is said of numbers behind it does not belong to it."""
     for item in re.split("[；;]", _ITEM.sub("；", words)):
         own = []
@@ -197,7 +198,7 @@ def _in_words(line: str) -> Iterator[_Told]:
                 kind, words, part = POINT, too["words"], clause
             if kind:
                 more = tuple(_going_on(kind, clauses[place + 1 :]))
-                yield _Told(kind, tuple(_items("，".join([words, *more]))), (part, *more))
+                yield _Told(kind, tuple(items_of("，".join([words, *more]))), (part, *more))
             before = kind or before
 
 
