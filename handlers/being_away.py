@@ -7,16 +7,30 @@ from bot.affairs import leave, study
 from bot.affairs.plans import agenda
 from bot.affairs.today import is_for
 from bot.chat import Reply
-from bot.conversation import owed_study
+from bot.conversation import owed_study, whom
 from bot.conversation.router import Audience, Message, Router
 from bot.domain import permissions
 from bot.domain.activity import THERE, Leave
+from bot.domain.people import Spell
+from bot.language.context.exempt import EXEMPTION
 from bot.language.intents import Intent
 from bot.store.work import Work
 
 routes = Router()
 
 NEARBY = timedelta(days=14)
+
+
+@routes.on(Intent.QUERY_OWN, title="我免于参加的情况", reads=True, about=EXEMPTION, in_group=wording.OWN_IN_PRIVATE)
+def own_exemption(message: Message, work: Work) -> Reply:
+    del work
+    spell, office = message.sender.exempt or Spell(), whom.office(message)
+    since = f"从{wording.full_day(spell.start)}起" if spell.start else ""
+    until = f"到{wording.full_day(spell.end)}为止" if spell.end else "没有写到哪天为止"
+    return Reply(
+        f"名册上您{since}经批准免于参加，{until}。这期间不算应到，不记缺席，落下的学习不用补。\n"
+        f"已经回来的话，要请{office}改名册，我这里改不了；改之前参加了照样可以签到。"
+    )
 
 
 @routes.on(Intent.QUERY_RULE, title="请假算不算缺席", reads=True, about="no_absence")

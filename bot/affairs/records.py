@@ -214,5 +214,7 @@ def is_of(entry: OwnRecord, event: Event | None, on: date | None) -> bool:
     if activity is not None:
         return event in (None, activity.event) and on in (None, activity.held_on)
     day = next((one.on for one in (entry.study, entry.talk, *entry.trainings) if one is not None), None)
+    if service := next((one for one in entry.books if isinstance(one, Service)), None):
+        return event is None and on in (None, service.on, entry.recorded_at.date())
     of_event = event is None or (entry.study is not None and event is Event.FRIDAY_STUDY)
     return of_event and (on is None or (on == day if day else on <= entry.recorded_at.date()))

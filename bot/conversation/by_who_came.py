@@ -3,6 +3,7 @@
 from dataclasses import replace
 from datetime import date
 
+from bot.affairs import leave
 from bot.conversation.router import Message
 from bot.domain.activity import Event, due_people
 from bot.language.cards import roll
@@ -21,7 +22,8 @@ from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NUMBER
 from bot.language.marking.said import Said
 from bot.language.slots.reports import what_lacks
-from bot.language.slots.those_there import ThoseThere, is_of_lateness, those_there
+from bot.language.slots.those_there import ThoseThere, before_a_bracket, is_of_lateness, those_there
+from bot.store.work import Work
 
 UNNAMED = "unnamed"
 """The slot of those who are down as absent only because they were not listed."""
@@ -33,6 +35,22 @@ def as_reported(message: Message, found: Understanding) -> Understanding:
     """Of a report, or a correction, that stands by itself."""
     readings, asked = _as_they_came(message, found.readings, found.asked, is_open=True)
     return replace(found, readings=readings, asked=asked)
+
+
+def with_their_own_reasons(message: Message, found: Understanding, work: Work) -> Understanding:
+    """李婧、孙涛（开庭）: the bracket may be of the last alone, and is where she has given another reason herself."""
+    (told, *others) = found.readings or (Reading(Intent.OTHER),)
+    away = told.slots.get("leave")
+    if others or told.intent is not Intent.LOG_MEETING or not isinstance(away, list) or "date" not in told.slots:
+        return found
+    on, by = date.fromisoformat(told.slots["date"]), message.sender
+    own: dict[str, str] = {}
+    for name in before_a_bracket(message.reader.marked(message.text, by, message.at)):
+        person = message.roster.member_named(by.branch, name, on)
+        filed = leave.standing(work, person, on, on) if person else []
+        own |= {name: one.reason.value for one in filed if one.reason}
+    each = [{**one, "reason": own[one["name"]]} if one["name"] in own else one for one in away]
+    return replace(found, readings=(Reading(told.intent, {**told.slots, "leave": each}),))
 
 
 def as_answered(message: Message, settled: Settled, waiting: Waiting) -> Settled:

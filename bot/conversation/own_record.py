@@ -10,7 +10,7 @@ from bot.affairs.records import REVOCABLE
 from bot.conversation.router import Message
 from bot.domain.activity import Activity, Presence, State
 from bot.domain.case import Action
-from bot.domain.ledger import Application, Ballots, Dues, Grade, Pledge, RoomItem, Service
+from bot.domain.ledger import SERVICE_NAMES, Application, Ballots, Dues, Grade, Pledge, RoomItem, Service
 from bot.language.context import referring, replies
 from bot.language.intents import Intent
 from bot.language.marking.said import Said
@@ -21,7 +21,7 @@ A_YEAR = timedelta(days=360)
 LATEST = 20
 """So many answers are looked at."""
 _BOOKS: dict[type[object], str] = {
-    Dues: "党费收缴登记", Service: "志愿服务、共建活动登记", Pledge: "先锋创绩登记", Grade: "检查评分", Application: "星级申报",
+    Dues: "党费收缴登记", Pledge: "先锋创绩登记", Grade: "检查评分", Application: "星级申报",
     Ballots: "述职测评登记", RoomItem: "活动室登记",
 }  # fmt: skip
 
@@ -155,6 +155,8 @@ def described(entry: OwnRecord) -> str:
         return f"{wording.day(entry.talk.on)}的谈心谈话登记"
     if entry.trainings:
         return f"{wording.day(entry.trainings[0].on)}的培训登记"
+    if entry.books and isinstance(service := entry.books[0], Service):
+        return f"{SERVICE_NAMES[service.kind]}登记"
     if entry.books:
         return _BOOKS.get(type(entry.books[0]), "刚才的登记")
     return "刚才的登记"

@@ -11,7 +11,7 @@ from bot.conversation.own_record import described
 from bot.conversation.put_otherwise import with_any_change
 from bot.conversation.router import Message
 from bot.domain.activity import Presence
-from bot.domain.ledger import Application, Dues, Grade, Pledge, Service
+from bot.domain.ledger import Application, Dues, Grade, Pledge, Service, ServiceKind
 from bot.language.context.which_record import (
     Entered,
     Pointed,
@@ -29,7 +29,10 @@ from bot.store.work import Work
 RECORDS = "records"
 """What such a reading is about, and its slot with their kinds and numbers."""
 _BOOKS: dict[type[object], Entered] = {
-    Dues: Entered.DUES, Service: Entered.SERVICE, Pledge: Entered.PLEDGE, Grade: Entered.GRADE, Application: Entered.APPLICATION,
+    Dues: Entered.DUES, Pledge: Entered.PLEDGE, Grade: Entered.GRADE, Application: Entered.APPLICATION,
+}  # fmt: skip
+_SERVICES = {
+    ServiceKind.VOLUNTEERING: Entered.SERVICE, ServiceKind.PAIRED_BUILDING: Entered.PAIRING, ServiceKind.MICRO_LECTURE: Entered.MICRO_LECTURE,
 }  # fmt: skip
 _TAKEN_FOR = frozenset({Intent.OTHER, Intent.REVOKE, Intent.AMEND, Intent.QUERY_OWN, Intent.CANCEL})
 _IF_IT_CHANGES = frozenset({Intent.LEAVE, Intent.LOG_STUDY, Intent.LOG_TALK, Intent.MOVE_MEETING})
@@ -181,6 +184,9 @@ def _kind(entry: OwnRecord) -> Entered | None:
         return Entered.MAKE_UP
     if entry.mark is not None or entry.others:
         return Entered.CHECK_IN
-    if entry.books or entry.trainings:
-        return _BOOKS.get(type(entry.books[0])) if entry.books else None
+    if entry.trainings:
+        return Entered.TRAINING
+    if entry.books:
+        first = entry.books[0]
+        return _SERVICES[first.kind] if isinstance(first, Service) else _BOOKS.get(type(first))
     return Entered.MEETING if entry.activity else Entered.TALK if entry.talk else Entered.ALONE

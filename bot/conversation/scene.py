@@ -107,6 +107,7 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         return found
     pushed = None if asks_which_of_today(found, message.today) else of_the_push(message, found, work)
     found = by_who_came.as_reported(message, pushed or of_the_exchange(message, found, work) or found)
+    found = by_who_came.with_their_own_reasons(message, found, work)
     found = as_it_concerns_them(message, every_change.onto_the_plan(message, found), work)
     return (
         understanding

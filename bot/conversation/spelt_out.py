@@ -13,12 +13,12 @@ from bot.conversation.while_asked import is_a_fresh_question
 from bot.domain import permissions
 from bot.domain.activity import Event, State
 from bot.language.cards.no_answer_yet import MAY_BE_ROUNDABOUT, bare_answer, is_the_reason
-from bot.language.context import by_the_card, near_it
+from bot.language.context import by_the_card, exempt, near_it, whole_house
 from bot.language.context.his_pause import MAY_BE_OF_A_PAUSE, of_his_pause
 from bot.language.context.last_but_one import MAY_COUNT_BACK, counted_back
 from bot.language.context.place_on_the_list import BY_ITS_PLACE, with_its_name
 from bot.language.context.subject import catchwords
-from bot.language.intents import Intent
+from bot.language.intents import Intent, Understanding
 from bot.language.marking.branches import OWN
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said
@@ -38,6 +38,8 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
         _with_its_branch,
         _by_its_place,
         _with_its_day,
+        _of_the_whole_house,
+        _of_his_exemption,
     ):
         heard = way(heard, listener, work)
     return heard
@@ -135,6 +137,34 @@ def _by_its_place(heard: Heard, listener: Listener, work: Work) -> Heard:
     last = _shown_last(heard, work)
     words = with_its_name(heard.text, last) if last else ""
     return _as_if_said(words, heard, listener)
+
+
+def _of_the_whole_house(heard: Heard, listener: Listener, work: Work) -> Heard:
+    """Of who leads all branches and none of his own, unless one has just been spoken of [decision 183]."""
+    incoming, by = heard.incoming, heard.speaker
+    if by is None or not permissions.may_rank(by) or incoming.tap or incoming.quoted or incoming.address.chat:
+        return heard
+    if len(heard.text) > whole_house.LONGEST:
+        return heard
+    said = listener.reader(heard.roster).whole(heard.text, by, incoming.at)
+    asked = whole_house.by_its_subject(said, heard.sense.understanding)
+    if asked is None:
+        return heard
+    pending, last = work.pending.get(str(incoming.address)), _shown_last(heard, work)
+    if pending is not None and is_a_fresh_question(pending, incoming.at) and not is_a_guess(pending):
+        return heard
+    may_be_of_one = by.offices or sum(one.name in last for one in heard.roster.branches) == 1
+    if may_be_of_one and not whole_house.is_of_all_in_so_many_words(said.words):
+        return heard
+    return heard._replace(sense=Sense(Understanding((asked,)), only_asks=True))
+
+
+def _of_his_exemption(heard: Heard, _listener: Listener, _work: Work) -> Heard:
+    incoming, by = heard.incoming, heard.speaker
+    if by is None or incoming.tap or not by.is_exempt(incoming.at.date()):
+        return heard
+    asked = exempt.of_his_exemption(heard.text, heard.sense.understanding)
+    return heard if asked is None else heard._replace(sense=Sense(Understanding((asked,))))
 
 
 def _with_its_day(heard: Heard, listener: Listener, work: Work) -> Heard:

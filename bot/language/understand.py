@@ -30,7 +30,7 @@ from bot.language.choice.manners import (
 )
 from bot.language.choice.may_i import without_what_is_only_asked
 from bot.language.choice.offering import guesses, is_remark
-from bot.language.choice.one_matter import each_once, one_matter, without_an_arrival
+from bot.language.choice.one_matter import each_once, one_matter, with_an_arrival, without_an_arrival
 from bot.language.choice.still_to_do import as_one_leave, without_what_is_still_to_do, without_what_stays
 from bot.language.choice.taught import Taught
 from bot.language.exactly.closely import Closely
@@ -69,6 +69,7 @@ from bot.language.slots.findings import findings, lists_findings, rates_a_fault
 from bot.language.slots.in_parts import added_up
 from bot.language.slots.materials import cited, link_in, names_material, of_material
 from bot.language.slots.occasions import each_occasion
+from bot.language.slots.revoking import names_what_goes
 from bot.language.slots.telling import with_notice
 from bot.language.text.courtesy import without_courtesy
 from bot.language.text.misheard import as_meant
@@ -263,6 +264,8 @@ class Reader:
             return _found([studied], whole)
         if _ONLY_EXPORTS.fullmatch(plain) and (wanted := documents(whole.aside().in_its_mood())):
             return _found(wanted, whole)
+        if names_what_goes(whole):
+            return _found(fill(whole, Intent.REVOKE), whole)
         if lists_findings(whole) or rates_a_fault(whole.in_its_mood()):
             return _found(findings(whole), whole)
         weigh = weigher(whole)
@@ -272,7 +275,7 @@ class Reader:
             in_full = with_its_day(with_their_branch(text, whole), whole)
             readings = judged(whole.in_its_mood(in_full), weights, weigh)
             found += going_on(readings, found, whole.questions)
-        found = without_an_arrival(whole, without_what_is_only_asked(whole, found))
+        found = with_an_arrival(whole, without_an_arrival(whole, without_what_is_only_asked(whole, found)))
         if (meant := one_matter(whole, found)) is not None:
             whole.questions.clear()
             found = list(fill(whole.in_its_mood(), meant))

@@ -4,15 +4,17 @@ Nothing is overwritten: the earlier version goes to the revisions, a revoked rec
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import groupby, islice
+from operator import itemgetter
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import Select, bindparam, insert, select, update
 
 from bot.domain.activity import State
-from bot.domain.ledger import Books, Entry, Pledge
+from bot.domain.ledger import Books, Entry, Pledge, Service
 from bot.domain.rectification import Item
 from bot.store.book_rows import E, reader, restored, value_of, values_of
 from bot.store.entry import OwnRecord
@@ -207,16 +209,18 @@ class Ledger:
     def own(self, account: str, since: datetime) -> list[OwnRecord]:
         """What this account recorded last in each register since then: all records of that one moment."""
         # a problem goes its way by steps, and back by a step (bot.domain.case)
-        lasts = [self._last_own(one, account, since) for one in REGISTERS if one.record is not Item]
-        return [last for last in lasts if last is not None]
+        each = (self._own(one, account, since) for one in REGISTERS if one.record is not Item)
+        return [last for moments in each for last in islice(moments, 1)]
 
-    def _last_own(self, register: Register, account: str, since: datetime) -> OwnRecord | None:
+    def earlier_services(self, account: str, since: datetime) -> list[OwnRecord]:
+        """Those before the last. Each is a record of its own, where other registers have versions of one."""
+        return list(self._own(BY_RECORD[Service], account, since))[1:]
+
+    def _own(self, register: Register, account: str, since: datetime) -> Iterator[OwnRecord]:
         rows = _RECORDED_BY[register.name](self._work.connection, account=account, since=since)
-        if not rows:
-            return None
-        read, last = reader(self._work.people, register.record), rows[0][0]
-        books = tuple(read(row[1:]) for row in rows if row[0] == last)
-        return OwnRecord("book", books[0].id, last, books=books)
+        for moment, together in groupby(rows, key=itemgetter(0)):
+            books = tuple(map(reader(self._work.people, register.record), (row[1:] for row in together)))
+            yield OwnRecord("book", books[0].id, moment, books=books)
 
     def take_back(self, record: Entry) -> None:
         """Undo the last change of a record: its earlier version stands again, a new one is revoked."""

@@ -136,6 +136,7 @@ class Own:
             *{one.trainings: one for one in reversed(told) if one.trainings}.values(),
             *talks.values(),
             *self._work.ledger.own(account, since),
+            *self._work.ledger.earlier_services(account, since),
         ]
         return sorted(found, key=_place)
 

@@ -63,6 +63,15 @@ def without_an_arrival(said: Said, found: list[Reading]) -> list[Reading]:
     return [one for one in kept if not (unsaid and one == Reading(Intent.CHECK_IN))]
 
 
+_SIGNS_IN_INSTEAD = phrase("^[^撤删错]*(?:不用?请了|销假)[^撤删错]*[，。 ](?:[帮给]我)?签个?到[吧。]*$")
+
+
+def with_an_arrival(said: Said, found: list[Reading]) -> list[Reading]:
+    """假不请了，签到: the last word names no record that is to go."""
+    is_lost = [one.intent for one in found] == [Intent.REVOKE] and said.has(_SIGNS_IN_INSTEAD)
+    return [*found, Reading(Intent.CHECK_IN)] if is_lost and said.first(DAY) is None else found
+
+
 _HAS_COME = phrase(
     "签|打卡|报个?到|参加|出席|[到来去听学][了啦咯过]|到[会场位]|[已我][到在来]|在[了这场]|都在|就位|坐|进[来会]"
 )

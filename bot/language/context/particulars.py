@@ -57,8 +57,10 @@ _ONLY_CATCHING_UP = phrase(
 )
 _BECAUSE = phrase(r"(?:因为?|由于|原因(?:是|：|:)?)(.{2,60}?)(?:，|。|$)")
 _RECORDS = {
-    **{kind: phrase(kind) for kind in ("党费", "创绩", "评分", "申报")},
-    "志愿服务": phrase("志愿"),
+    **{kind: phrase(kind) for kind in ("党费", "评分", "申报", "共建", "微党课")},
+    "创绩": phrase("创绩|[承践评]诺"),
+    "培训": phrase("^(?!.*(?:假|取消|[那这].?[条个]))[^，。]*培训(?![改不没推延结])"),
+    "志愿服务": phrase("志愿|法律咨询"),
     "谈心谈话": phrase("谈[心话]"),
     "学习登记": phrase("(?<!不是)自学"),
     **{kind: phrase(f"(?<!不是){kind}(?![留不别照保了过])") for kind in ("签到", "补学")},

@@ -28,9 +28,12 @@ class Entered(Enum):
     LEAVE = "请的假|请假|(?<![作造虚])假条?"
     TALK = "谈心谈话|谈[心话的]"
     ALONE = "自学|自己学"
-    SERVICE = "志愿(?:服务|活动)?|共建"
+    SERVICE = "志愿(?:服务|活动)?|法律咨询"
+    PAIRING = "(?:结对)?共建(?:活动)?"
+    MICRO_LECTURE = "微党课"
+    TRAINING = "培训(?=登记|记录|学时|[那这].?[条个次]|[也都]?$)"
     DUES = "党费"
-    PLEDGE = "(?:先锋)?创绩"
+    PLEDGE = "(?:先锋)?创绩|[承践评]诺"
     GRADE = "评分"
     APPLICATION = "申报"
     MEETING = "会议|预告|(?<![^的个])会(?=那|$)"
@@ -69,7 +72,10 @@ LONGEST = 60
 _ASKS_NO_MORE = phrase("(?:不(?:用|需要)?|先?别)请(?=假?了)")
 _GOES = f"撤[销回掉]?|删[除掉]?|作废|去掉|划掉|销掉|不要了|不算了|{_ASKS_NO_MORE.pattern}"
 STAYS = "照旧|照常|不用?[动变改]|保留|留[着下]|没错|是对的|没问题|还[要请]|(?:别|不要|不用|不)(?:给我)?(?:[撤删动][销回掉]?|取消)"
-_MAY_BE = phrase(f"{_GOES}|{STAYS}|取消|[那这]一?[条个次笔张]|[改错]|不对|的(?:应该)?是")
+_NOT_HELD = phrase("都?(?:其实)?都?还?没有?[搞开办做][呢啊呀]?$")
+_WERE_NOT_HELD = phrase(f"..?[和跟、].+{_NOT_HELD.pattern}")
+"""Several that have just been logged."""
+_MAY_BE = phrase(f"[和跟、].+没有?[搞开办做]|{_GOES}|{STAYS}|取消|[那这]一?[条个次笔张]|[改错]|不对|的(?:应该)?是")
 _GO, _CALLED_OFF = phrase(_GOES), phrase("取消")
 _STAY = phrase(f"{STAYS}|^除了|^不是(?:要|让你)?[撤删][销回掉]?")
 _UNPAUSED = phrase(
@@ -130,6 +136,8 @@ def pointed_at(said: Said, row: Sequence[Traits]) -> Pointed | None:
     free = [at for at in range(len(row)) if at not in spared]
     others = [one for one in clauses if not _STAY.search(one)]
     verb = _GO if any(map(_GO.search, others)) else _CALLED_OFF
+    if verb is _CALLED_OFF and (not_held := [one for one in others if _WERE_NOT_HELD.search(one)]):
+        return _taken_back(said, not_held, _NOT_HELD, row, [at for at in free if row[at].is_fresh])
     if any(map(_ASKS_NO_MORE.search, others)):
         free = [at for at in free if row[at].kind is Entered.LEAVE]
     if any(map(verb.search, others)):
@@ -219,7 +227,8 @@ def _fitting(
     place = next((at for at, words in reversed(_PLACES.items()) if words.search(rest)), None)
     place = next((at for at in (0, 1, 2) if _PLACES[at].search(rest)), place)  # 刚才第一条
     place = -2 if _PLACES[-2].search(rest) else place
-    why = away.reason(part.words)
+    why = None if Entered.TRAINING in kinds else away.reason(part.words)
+    kinds |= {Entered.LEAVE} if kinds == {Entered.TRAINING} else set()  # 培训那条 may be the leave for it
     for words in (*_KINDS.values(), _PLACES[-2], *_PLACES.values(), _REASON, _CALLED_OFF):
         rest = words.sub("", rest)
     of_study, rest = "学" in rest, _WORDLESS.sub("", rest)

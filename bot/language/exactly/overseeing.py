@@ -102,13 +102,17 @@ def for_a_report(said: Said, understanding: Understanding) -> Understanding | No
             (reading(Intent.QUERY_MISSING, what="totals", each=True, period=period, event=said.event_code()),)
         )
     if _HOW_IT_WENT.search(words) and said.event() is None and not _OF_A_FILE.search(words):
-        is_to_come = period is not None and period["from"] > str(said.today)  # 下周要开会 tells what for
         year = {"from": f"{said.today.year}-01-01", "to": f"{said.today.year}-12-31"}
-        period = (
-            (year if "今年" in words or "全年" in words else None) if is_to_come or not period else period
-        )
+        period = time_reported_on(said) or (year if "今年" in words or "全年" in words else None)
         return Understanding((reading(Intent.QUERY_MISSING, what="summary", period=period),))
     return None
+
+
+def time_reported_on(said: Said) -> dict[str, str] | None:
+    """下周要汇报，把四季度的情况汇总一下: a time that is still to come tells what for."""
+    timed = (said.aside().part(one) for one in (said.text, *said.text.split("，")))
+    spans = (one.span(Tense.PAST) for one in timed if one.first(PERIOD) or one.first(DAY))
+    return next((one for one in spans if one and one["from"] <= str(said.today)), None)
 
 
 _WHICH_OF_THEM = phrase("的(?:问题|整改|有)|哪[些几]")

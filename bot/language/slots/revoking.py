@@ -2,9 +2,11 @@
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, PART
+from bot.language.marking.marks import DAY, EVENT, PART, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
+
+LONGEST = 30
 
 
 def revoke(said: Said) -> Reading:
@@ -20,6 +22,25 @@ def revoke(said: Said) -> Reading:
         date=None if moment_of_logging(said) else day,
         branch=said.branch_name(default=False),
     )
+
+
+_A_KIND = (
+    "志愿(?:服务|活动)|(?:结对)?共建(?:活动)?|微党课|法律咨询|自学|补学|谈心谈话|谈[心话]|(?:先锋)?创绩|[承践评]诺|(?:党务)?培训|党费(?:收缴)?"
+)
+_WHICH = f"(?:{DAY}|{PERIOD}|{PART}|刚[才刚]?|[登报记录]的|[那这]一?[条个次笔]|我|的)*"
+_ONE = f"{_WHICH}(?:{_A_KIND}|{EVENT})(?:的|[那这]一?[条个次笔]|登记|记录)*"
+_GO = "(?:[撤删][销回除掉了]|作废|去掉|[撤删](?=一下|吧))"
+_WHY = "(?:是?我?(?:登记?|[记录报弄搞填])(?:[错重]|重复)[了的]|重复了|多[登记录]了|(?:其实)?还?没有?[搞做去办]成?)"
+_PLEASE = "(?:[请你也都先就全]|麻烦|[帮给]我|一起)*"
+_NAMES_WHAT_GOES = phrase(
+    f"(?=.*(?:{_A_KIND})){_PLEASE}(?:{_GO}{_ONE}(?:[、和跟]{_ONE})*|把?{_ONE}(?:[、和跟]{_ONE})*(?:[， ]?{_WHY})?[， ]?{_PLEASE}"
+    f"(?:{_GO}|(?<=[条个次笔录记]){_PLEASE}不要了))(?:一下|一[条个次]|[了吧啊哈])*(?:[， ]{_WHY})?。?"
+)
+
+
+def names_what_goes(said: Said) -> bool:
+    """今天的结对共建也删掉: however much its name speaks for logging it [decision 184]."""
+    return len(said.text) <= LONGEST and _NAMES_WHAT_GOES.fullmatch(said.text) is not None and not said.asks
 
 
 def moment_of_logging(said: Said) -> bool:

@@ -102,6 +102,14 @@ def _is_half_of_it(came: re.Match[str]) -> bool:
     return more is not None and not re.search("其[余他它]|别|剩|[没无]有?人", more[0])
 
 
+_BEFORE_A_BRACKET = phrase(f"({NAME})(?=(?:、{NAME})+（(?![都均]))")
+
+
+def before_a_bracket(said: Said) -> list[str]:
+    """All of a row of names but the one that it stands behind."""
+    return [one.name for one in said.part("".join(_BEFORE_A_BRACKET.findall(said.text))).known()]
+
+
 _OF_LATENESS = phrase(f"{away.LATE}|[迟晚]|[后才半][来到]|赶[来到]")
 
 

@@ -120,6 +120,8 @@ THEMED = phrase(
     f"^[^{EVENT[1:-1]}究论筹量]*?(?<![可所予])(?P<all>以“?(?P<t>[^，。；“” ]{{2,24}})”?为主?题的?)(?=[^，。]{{0,4}}{EVENT})"
 )
 """以廉洁司法为主题的党课, where that is the first meeting that is named."""
+_A_LECTURE_AND_ITS_TITLE = phrase(f"[讲上]了?{EVENT}(?P<all>《(?P<t>[^》\n]{{1,60}})》)")
+"""The 党课 is no part of it."""
 _HE_DID = phrase(f"{NAME}|我|本人")
 
 
@@ -134,6 +136,8 @@ def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said
     long_title = _TO_THE_END.search(said.text)
     if long_title is not None:
         return Topic(_readable(said, long_title["t"]), False), said.part(said.text[: long_title.start()])
+    if (lecture := _A_LECTURE_AND_ITS_TITLE.search(said.text)) and not said.has(_LABELLED):
+        return Topic(_readable(said, lecture["t"]), False), said.part(said.text.replace(lecture["all"], "", 1))
     patterns = (_LABELLED, _STUDIED, _DECIDED) if studied else (_LABELLED, _DECIDED, _STUDIED)
     for pattern in patterns:
         for found in pattern.finditer(said.text):
@@ -259,7 +263,7 @@ _TAKEN = phrase(
     "|[，； ][^，。； ]{0,24}(?:被[^，。； ]{0,6}[占用订借]了|用不了了?|在装修|有人用了?)。?$"
 )
 """五楼那间被占了，换到六楼: where it cannot be."""
-_ROOM = phrase(r"(?:(?<=[， 在])[1-9][01]\d|(?<=[， ])(?![在到去])[\u4e00-\u9fff]{2,7}[室厅])(?=[，。 ]|$)")
+_ROOM = phrase(r"(?<=[点半])[1-9][01]\d(?=召?开|[，。 ]|$)|(?:(?<=[， 在])[1-9][01]\d|(?<=[， ])(?![在到去])[\u4e00-\u9fff]{2,7}[室厅])(?=[，。 ]|$)")
 """…，306，…: a room, by its number or its name alone."""
 _NO_PLACE = phrase(
     f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开|不[变动改]|^[同跟和]|照[旧常]|一样|同上|[漏错忘][说掉]?[了啦]|没[写填了]|咋|不对|有误|通知|提醒|[跟和给]我|说[过了]|几个字|^[动改换调变]整?一?下$|没有?改|？"
