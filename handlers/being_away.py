@@ -21,7 +21,9 @@ routes = Router()
 NEARBY = timedelta(days=14)
 
 
-@routes.on(Intent.QUERY_OWN, title="我免于参加的情况", reads=True, about=EXEMPTION, in_group=wording.OWN_IN_PRIVATE)
+@routes.on(
+    Intent.QUERY_OWN, title="我免于参加的情况", reads=True, about=EXEMPTION, in_group=wording.OWN_IN_PRIVATE
+)
 def own_exemption(message: Message, work: Work) -> Reply:
     del work
     spell, office = message.sender.exempt or Spell(), whom.office(message)

@@ -39,7 +39,11 @@ def must_make_up(message: Message, work: Work) -> Reply:
         return Reply(
             "整场取消的学习，个人不用请假，也不用补学。少组织一次算在支部的开展率里；同一周换一天学的，请说“学习改到周四”。"
         )
-    if message.sender.is_exempt(message.today) and message.slots.get("name") is None and not message.sender.offices:
+    if (
+        message.sender.is_exempt(message.today)
+        and message.slots.get("name") is None
+        and not message.sender.offices
+    ):
         return Reply("您经批准免于参加，这期间的学习不记缺席，也不用补。", aside=wording.OWN_IN_PRIVATE)
     if of_that_day := _was_there(message, work) or _is_too_late(message, work):
         return Reply(of_that_day, aside=wording.OWN_IN_PRIVATE)

@@ -41,14 +41,20 @@ def with_their_own_reasons(message: Message, found: Understanding, work: Work) -
     """李婧、孙涛（开庭）: the bracket may be of the last alone, and is where she has given another reason herself."""
     (told, *others) = found.readings or (Reading(Intent.OTHER),)
     away = told.slots.get("leave")
-    if others or told.intent is not Intent.LOG_MEETING or not isinstance(away, list) or "date" not in told.slots:
+    if (
+        others
+        or told.intent is not Intent.LOG_MEETING
+        or not isinstance(away, list)
+        or "date" not in told.slots
+    ):
         return found
     on, by = date.fromisoformat(told.slots["date"]), message.sender
     own: dict[str, str] = {}
     for name in before_a_bracket(message.reader.marked(message.text, by, message.at)):
         person = message.roster.member_named(by.branch, name, on)
         filed = leave.standing(work, person, on, on) if person else []
-        own |= {name: one.reason.value for one in filed if one.reason}
+        if why := next((one.reason for one in filed if one.reason), None):
+            own[name] = why.value
     each = [{**one, "reason": own[one["name"]]} if one["name"] in own else one for one in away]
     return replace(found, readings=(Reading(told.intent, {**told.slots, "leave": each}),))
 

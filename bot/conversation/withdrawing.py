@@ -60,7 +60,9 @@ def then_sign_in(message: Message, gone: Leave) -> str:
     if (taken := leave.already_taken(gone, message.today)) is not None:
         return f"已经过去的{wording.days(taken.start, taken.end)}仍算请假。"
     return "到了请说“签到”。" * (
-        gone.account == message.sender.account and gone.start == gone.end == message.today and not message.particulars.names("签到")
+        gone.account == message.sender.account
+        and gone.start == gone.end == message.today
+        and not message.particulars.names("签到")
     )
 
 

@@ -30,6 +30,7 @@ from bot.language.phrase import phrase
 from bot.language.slots.cannot_be import makes_up_a_study
 from bot.language.slots.fills import OF_ITEMS, fillings
 from bot.language.slots.telling import wants_all_told
+from bot.language.slots.whose_leave import without_who_stays_behind
 from bot.language.weighed.matters import Weigh
 from bot.language.weighed.not_done import is_denied, is_of_outsiders
 from bot.language.weighed.stories import of_the_deed
@@ -148,6 +149,7 @@ def _are_within_the_stretch(parted: list[Reading], whole: list[Reading]) -> bool
 
 def _ways_to_read(said: Said, intent: Intent, weigh: Weigh) -> Iterator[list[Reading]]:
     """The likeliest, and another where that is in doubt: of its values (slots/fills.py), or whether it tells of two."""
+    said = without_who_stays_behind(said) if intent is Intent.LEAVE else said
     asked_before = len(said.questions)
     ways = fillings(said, intent)
     whole = next(ways)

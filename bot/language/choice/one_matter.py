@@ -10,6 +10,7 @@ from bot.language.slots.activities import kind_named
 from bot.language.slots.lengths import in_all
 
 _TALKED = phrase("谈|聊|唠|交[流心]|沟通|[说讲]了|摆了|扯|谝|了解|征求|找")
+_STUDIED = phrase("[学看读听]|参加")
 _ONLY_URGES = phrase("(?:帮我|你|再)*(?:催|提醒)(?:(?!登记|另外|已)[^了过。；])*")
 _WITH_IT = phrase(f"{EVENT}也?一[块起并]儿?[办开搞]吧?。?$")
 _APART_FROM_IT = phrase(f"另外|此外|[还再]自学|又[学看读]|也[学看读]|{DAY}.*[，。； ].*{DAY}")
@@ -29,6 +30,8 @@ def one_matter(said: Said, found: Sequence[Reading]) -> Intent | None:
         return Intent.MAKE_UP  # 补完了，把总纲看了一遍，一个半钟头
     if intents == (Intent.LOG_STUDY, Intent.LOG_STUDY) and "topic" not in second.slots and in_all(said):
         return Intent.LOG_STUDY  # 先学了半小时，又学了一个半小时
+    if intents == (Intent.LOG_STUDY, Intent.SUBMIT_ITEM) and not _STUDIED.search(said.words):
+        return Intent.SUBMIT_ITEM  # 搞了整整三天，第1条总算改完了
     if intents == (Intent.LOG_ACTIVITY, Intent.LOG_MEETING) and not kind_named(said):
         return Intent.LOG_MEETING  # 课讲完了，一个钟头，石明没来
     if intents == (Intent.LOG_STUDY, Intent.LOG_MEETING) and "event" not in second.slots and said.event():

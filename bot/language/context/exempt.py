@@ -8,7 +8,9 @@ _OF_IT = phrase(
     "免于参加|恢复(?:参加|正常参加|组织生活)|[休产病]假(?:已经?)?(?:结束|休完|满)|休完[产病]?假|(?:已经|刚)(?:回来上班|返岗|复工)|[产病休]假回来"
 )
 _OF_SOMETHING_ELSE = phrase("[他她]|谁|哪些|意思|[什啥]么?[叫是]")
-_HAVE_THEIR_ANSWER = frozenset({Intent.QUERY_CALENDAR, Intent.QUERY_MATERIAL, Intent.QUERY_STANDING, Intent.EXPORT, Intent.REFUSE_SECRET})
+_HAVE_THEIR_ANSWER = frozenset(
+    {Intent.QUERY_CALENDAR, Intent.QUERY_MATERIAL, Intent.QUERY_STANDING, Intent.EXPORT, Intent.REFUSE_SECRET}
+)
 
 
 def of_his_exemption(text: str, usual: Understanding) -> Reading | None:

@@ -83,7 +83,9 @@ def _what_is_new(said: Said, new: str, *, is_a_topic: bool) -> Values | None:
     return {"topic": studied["topic"] or studied["form"]}
 
 
-_IS_CANCELLED = phrase("^(?!.*(?:[假欠]|上[周次回]|之前|礼拜)).*(?:学习(?:取消|不搞|停)了?.*补|取消了?的(?:学习|那)|^(?:今天|明天|周五|[这本]周)?(?:取消|不[搞学]|停)了.*补)")
+_IS_CANCELLED = phrase(
+    "^(?!.*(?:[假欠]|上[周次回]|之前|礼拜)).*(?:学习(?:取消|不搞|停)了?.*补|取消了?的(?:学习|那)|^(?:今天|明天|周五|[这本]周)?(?:取消|不[搞学]|停)了.*补)"
+)
 _WAS_CANCELLED = phrase("(?:【请确认】取消|已取消：[^。]*)周五学习")
 _ONLY_WHETHER = phrase("那?还?(?:[要用]不[要用]补|[要用]补.{0,2}[吗不么])[啊呀？]*")
 

@@ -75,7 +75,9 @@ STAYS = "照旧|照常|不用?[动变改]|保留|留[着下]|没错|是对的|�
 _NOT_HELD = phrase("都?(?:其实)?都?还?没有?[搞开办做][呢啊呀]?$")
 _WERE_NOT_HELD = phrase(f"..?[和跟、].+{_NOT_HELD.pattern}")
 """Several that have just been logged."""
-_MAY_BE = phrase(f"[和跟、].+没有?[搞开办做]|{_GOES}|{STAYS}|取消|[那这]一?[条个次笔张]|[改错]|不对|的(?:应该)?是")
+_MAY_BE = phrase(
+    f"[和跟、].+没有?[搞开办做]|{_GOES}|{STAYS}|取消|[那这]一?[条个次笔张]|[改错]|不对|的(?:应该)?是"
+)
 _GO, _CALLED_OFF = phrase(_GOES), phrase("取消")
 _STAY = phrase(f"{STAYS}|^除了|^不是(?:要|让你)?[撤删][销回掉]?")
 _UNPAUSED = phrase(

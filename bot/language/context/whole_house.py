@@ -31,7 +31,12 @@ class Subject:
 _WHICH = "哪[个些几家]|几[个家]|谁|名单|列出|点.{0,2}名|有没有|支部有?[吗没]"
 _A_BRANCH = "支部|哪家|几家|点谁"
 _HOW = "[怎咋]么?样|如何|好不好|[正经]常|情况|大不大"
-_SELDOM_THERE = {"what": "figures", "figure": Quantity.STUDY_RATE, "across": Across.PERSON, "limits": {"below": "60"}}
+_SELDOM_THERE = {
+    "what": "figures",
+    "figure": Quantity.STUDY_RATE,
+    "across": Across.PERSON,
+    "limits": {"below": "60"},
+}
 """The answer says where the line was drawn."""
 _SUBJECTS = (
     Subject(("否决", _WHICH), _I.QUERY_RULE, {"what": "veto", "branch": ALL, "each": True}),
@@ -74,9 +79,16 @@ _STAYS = WRITES | {_I.EXPORT, _I.REFUSE_SECRET, _I.CONFIRM, _I.CANCEL}
 def by_its_subject(said: Said, usual: Understanding) -> Reading | None:
     """None where it names a branch or a person, asks for a rule, or has been read exactly."""
     words = said.words
-    if set(said.values(BRANCH)) - {ALL, OWN} or said.first(NAME) or _OF_SOME.search(words) or _OF_A_RULE.search(words):
+    if (
+        set(said.values(BRANCH)) - {ALL, OWN}
+        or said.first(NAME)
+        or _OF_SOME.search(words)
+        or _OF_A_RULE.search(words)
+    ):
         return None
-    fitting = (one for one, each in zip(_SUBJECTS, _PATTERNS, strict=True) if all(it.search(words) for it in each))
+    fitting = (
+        one for one, each in zip(_SUBJECTS, _PATTERNS, strict=True) if all(it.search(words) for it in each)
+    )
     subject = next(fitting, None)
     if subject is None or not _is_vague(said, usual, subject):
         return None
@@ -95,14 +107,24 @@ def _is_vague(said: Said, usual: Understanding, subject: Subject) -> bool:
     if not said.puts_a_question and not _WANTS_IT.search(said.words):
         return False
     what = first.slots.get("what")
-    is_a_guess = asked is not None or (usual.sure is not Sure.QUITE and (what is None or not subject.of_a_time))
+    is_a_guess = asked is not None or (
+        usual.sure is not Sure.QUITE and (what is None or not subject.of_a_time)
+    )
     if is_a_guess or first.intent in _OF_ONE_BRANCH or what == "beyond":
         return True
-    if first.slots.get("branch") == said.speaker.branch or (first.intent is _I.QUERY_RULE and "branch" not in first.slots):
+    if first.slots.get("branch") == said.speaker.branch or (
+        first.intent is _I.QUERY_RULE and "branch" not in first.slots
+    ):
         return True
-    is_of_all_meetings = first.intent is _I.QUERY_MISSING and (what == "totals" or first.slots.keys() <= _SAYS_LITTLE)
+    is_of_all_meetings = first.intent is _I.QUERY_MISSING and (
+        what == "totals" or first.slots.keys() <= _SAYS_LITTLE
+    )
     is_more_exact = subject.slots.get("what") not in ("totals", "summary") or what is None
-    return first.intent is _I.OTHER or what == "lectured" or (is_of_all_meetings and is_more_exact and "event" not in first.slots)
+    return (
+        first.intent is _I.OTHER
+        or what == "lectured"
+        or (is_of_all_meetings and is_more_exact and "event" not in first.slots)
+    )
 
 
 _WANTS_IT = phrase("[给帮]我|列出|点.{0,2}名|名单|[看说讲拉报]一?下|说说")

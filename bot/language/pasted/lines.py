@@ -32,7 +32,9 @@ class Field(Enum):
     VOTES = "表决(?:结果|情况)?"
     LENGTH = f"{_OF_IT}时长"
     TOPIC = f"{_OF_IT}(?:主题|题目|课题)"
-    AGENDA = f"(?:主要|{_OF_IT})(?:议[题程]|内容)[一二三四五六1-6]?|(?:拟议|研究|讨论)事项|{_OF_IT}(?:安排|流程)"
+    AGENDA = (
+        f"(?:主要|{_OF_IT})(?:议[题程]|内容)[一二三四五六1-6]?|(?:拟议|研究|讨论)事项|{_OF_IT}(?:安排|流程)"
+    )
     ASIDE = (
         "(?:有关|相关|会议|工作|学习)?要求|注意事项|基本情况|(?:会议|形成)?(?:决[议定]|议定)(?:事项)?|发言(?:要点|情况|摘要)?"
         "|联系(?:人|电话)|审核人?|书记(?:审?签字?)|活动形式|供稿"
@@ -93,7 +95,10 @@ def names_in(words: str, names: Collection[str]) -> list[str]:
 
 def is_the_head_of_a_sheet(line: Line) -> bool:
     """日期 名称 应到 实到"""
-    return sum(_LABEL.fullmatch(one) is not None for one in re.split("[ |，]+", f"{line.label} {line.words}")) > 2
+    return (
+        sum(_LABEL.fullmatch(one) is not None for one in re.split("[ |，]+", f"{line.label} {line.words}"))
+        > 2
+    )
 
 
 def _labelled(typed: str, names: Collection[str]) -> Iterator[Line]:

@@ -81,7 +81,11 @@ def _of(lines: Sequence[Line], field: Field) -> list[str]:
 
 def _is_of_several(lines: Sequence[Line]) -> bool:
     """Rows of a register; a plan of the month."""
-    rows = [one for one in lines if (day := day_in(one.words)) and one.words.startswith(day) and not _is_signed(one)]
+    rows = [
+        one
+        for one in lines
+        if (day := day_in(one.words)) and one.words.startswith(day) and not _is_signed(one)
+    ]
     days = Counter(one.field is Field.AGENDA for one in rows if one.field is not Field.ASIDE)
     counts = sum(f"{one.label}{one.words}".count("应到") for one in lines)
     if any(is_the_head_of_a_sheet(one) for one in lines):
@@ -92,7 +96,10 @@ def _is_of_several(lines: Sequence[Line]) -> bool:
 def _is_signed(line: Line) -> bool:
     """第三党支部 12月17日"""
     words = line.words.replace(day_in(line.words) or "\n", "")
-    return line.field is Field.PROSE and re.fullmatch(r"(?:[^，。]{0,10}支部(?:委员会)?)? ?(?:印发)?", words) is not None
+    return (
+        line.field is Field.PROSE
+        and re.fullmatch(r"(?:[^，。]{0,10}支部(?:委员会)?)? ?(?:印发)?", words) is not None
+    )
 
 
 def _its_day(title: Title, lines: Sequence[Line]) -> str:
@@ -116,7 +123,9 @@ def _is_held(title: Title, lines: Sequence[Line], when_is: WhenIs) -> bool | Non
 def _of_a_meeting(title: Title, lines: Sequence[Line], names: Collection[str], *, is_held: bool) -> Paper:
     when = " ".join(_of(lines, Field.WHEN))
     day = "" if day_in(when) else day_in(title.words)
-    heads = [one for one in lines[:3] if is_a_title(one) and one.words in title.words and not day_in(one.words)]
+    heads = [
+        one for one in lines[:3] if is_a_title(one) and one.words in title.words and not day_in(one.words)
+    ]
     prose = [one.words for one in lines if one.field is Field.PROSE and one not in heads]
     prose = [words for words in prose if not (day and words in title.words)]
     kept = "，".join(particulars(prose, title.event, names, when=day + when, is_held=is_held))
@@ -174,7 +183,9 @@ def _of_a_list(
         each = (one for one in entries if one.says in away)
         frames = tuple(f"{one.name}{day}{title.name}请假{f'，{one.why}' * bool(one.why)}" for one in each)
         return Paper(Intent.LEAVE if frames else Intent.OTHER, frames)
-    if not set(says) <= {Says.NOTHING, Says.COMES, Says.LATE, *_AWAY} or re.search("假|缺|[没未][来到参]", words):
+    if not set(says) <= {Says.NOTHING, Says.COMES, Says.LATE, *_AWAY} or re.search(
+        "假|缺|[没未][来到参]", words
+    ):
         return None
     if Says.NOTHING in says and _TO_SIGN_UP.search(words):
         return None  # who has signed up need not have come

@@ -43,7 +43,13 @@ def particulars(
             continue
         tells_who_came = is_held and (_WHO_CAME.search(clause) or names_in(clause, names))
         is_its_length = LENGTH in times and len(clause) <= len("前后共约一个半小时")
-        if times - known - {LENGTH} or is_its_length or tells_who_came or _WHO_LEADS.search(clause) or _WHERE.search(clause):
+        if (
+            times - known - {LENGTH}
+            or is_its_length
+            or tells_who_came
+            or _WHO_LEADS.search(clause)
+            or _WHERE.search(clause)
+        ):
             known |= times
             yield clause
 

@@ -37,7 +37,10 @@ class Pasted:
         """Minutes also tell what was decided, and which stages a meeting had. What is of others is shown first."""
         minutes = reading(Intent.LOG_MEETING, **{SAID: self.text}, more_topics=list(self.more_topics) or None)
         more: dict[Intent, Slots] = {minutes.intent: minutes.slots, Intent.LEAVE: {SHOWN_FIRST: True}}
-        each = (Reading(one.intent, {**one.slots, **more.get(one.intent, {})}) for one in self.understanding.readings)
+        each = (
+            Reading(one.intent, {**one.slots, **more.get(one.intent, {})})
+            for one in self.understanding.readings
+        )
         return replace(self.understanding, readings=tuple(each))
 
 
@@ -57,7 +60,12 @@ def as_pasted(text: str, names: Collection[str], marked: Marked, read: Read) -> 
             return None
         asked = each[0].asked
         is_a_guess = asked is not None and any(one.readings for one in asked.choices)
-        return Pasted(text, found.frames[0], Understanding((meeting,), None if is_a_guess else asked), kept(found.topics)[1:])
+        return Pasted(
+            text,
+            found.frames[0],
+            Understanding((meeting,), None if is_a_guess else asked),
+            kept(found.topics)[1:],
+        )
     if any(one.asked for one in each):
         return None
     return Pasted(text, "。".join(found.frames), Understanding(tuple(one.readings[0] for one in each)))
@@ -77,11 +85,19 @@ def _with_its_words(meeting: Reading, found: Paper) -> Reading:
     topic = whole if len(whole) <= LONGEST and not is_held else "".join(topics[:1])
     party_work = is_held and PARTY_WORK.search(whole) is not None
     place = found.place if 1 < len(found.place) <= LONGEST_PLACE else None
-    words = reading(meeting.intent, topic=topic or None, place=place, party_work=party_work or None, observers=found.observers or None)
+    words = reading(
+        meeting.intent,
+        topic=topic or None,
+        place=place,
+        party_work=party_work or None,
+        observers=found.observers or None,
+    )
     return Reading(meeting.intent, {**meeting.slots, **words.slots})
 
 
-def without_what_it_decided(text: str, names: Collection[str], marked: Marked, read: Read) -> Understanding | None:
+def without_what_it_decided(
+    text: str, names: Collection[str], marked: Marked, read: Read
+) -> Understanding | None:
     """A meeting that is reported with what it decided: days, names and meetings in there are no matters of their own."""
     rest = without_outcome(text, names) if _MAY_BE_A_MEETING.search(text, 0, which.LONGEST) else text
     if rest == text:

@@ -18,9 +18,13 @@ _ONLY_THE_VERB = phrase("学习(?=[了《]|[^，。]{0,10}(?:精神|条例|党�
 _WHOSE = phrase(
     "(?:第?[0-9一二三四五六七八九十]{1,3}|^(?!关于)[一-鿿]{2,6}?)党?支部(?!动态)|第?[一二三四1-4]党?小?组(?!织)"
 )
-_HELD_AS_WELL = phrase(f"(?:召开|开了|举行|套开|开展|进行|[上讲听])了?(?:一[次堂场])?({EVENT})|(?:暨|合并|结合)({EVENT})[，。]?$")
+_HELD_AS_WELL = phrase(
+    f"(?:召开|开了|举行|套开|开展|进行|[上讲听])了?(?:一[次堂场])?({EVENT})|(?:暨|合并|结合)({EVENT})[，。]?$"
+)
 _SIDE_BY_SIDE = phrase(f"^({EVENT})[： ]|{EVENT}[、和与及暨+]({EVENT})(?=连|一[起并块]|合|同时|$)")
-_NOT_NOW = phrase("会前|下一?[步次周]|[将拟]|何时|计划|方案|准备|筹备|研究|讨论|商[量议定]|决定|议定|建议|要求|安排")
+_NOT_NOW = phrase(
+    "会前|下一?[步次周]|[将拟]|何时|计划|方案|准备|筹备|研究|讨论|商[量议定]|决定|议定|建议|要求|安排"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,7 +68,9 @@ def is_a_title(line: Line) -> bool:
 def events_in(words: str) -> list[Event | None]:
     """Each once. To study something is not yet the Friday study."""
     marks = Marks()
-    text = mark_events(_ONLY_THE_VERB.sub("", _WHO_HAS_DECIDED.sub("", words.replace("（扩大）", "扩大"))), marks)
+    text = mark_events(
+        _ONLY_THE_VERB.sub("", _WHO_HAS_DECIDED.sub("", words.replace("（扩大）", "扩大"))), marks
+    )
     named = re.findall(EVENT, text)
     named = [one for one in named if marks.plain(one) != "学习"] or named
     return list(dict.fromkeys(marks.value(one).event for one in named))

@@ -33,7 +33,7 @@ _END = f"[了啊呀呢哟哦嘛吧]*[{PAUSE}]*$"
 
 _SOMEBODY_ELSE = f"(?:我们?|俺)?家?的?(?:{KIN}|{PARTIES}|[他她]们?|别人|人家|{_IN}实习生)"
 _THOSE_WHO = phrase(
-    f"的(?:那个|那位|人)?都?是{_SOMEBODY_ELSE}|的(?:一大?[堆片]|不少|有好几|有.{{1,3}}[个位]{_END})"
+    f"的(?:那个|那位|人)?都?是{_SOMEBODY_ELSE}|的(?:那个|那位|人)[可并又]?不是我|的(?:一大?[堆片]|不少|有好几|有.{{1,3}}[个位]{_END})"
 )
 _ITS_SUBJECT = phrase(
     "(?:请假|补学|签到|参加|自学)[了过完]?的(?:人|同志)?[可真挺很太不有点儿比较]{1,4}[多少]|请假的(?:人|同志)?[^，。我]{0,3}跟我说"
@@ -65,6 +65,13 @@ _EXPLAINS = phrase(f"(?:^|[{PAUSE}])({_IN})请假(?:那|就)?，?是(?!.*(?:不�
 _OF_THE_PAST = phrase("^我?上[次回]|那次|去年")
 _WAS_REFUSED = phrase(
     "请假?没请下来|想[^，。]*请个?假，[^，。]{0,4}(?:没同意|不让|不同意|没批|不批)[了啊。]*$"
+)
+_WAS_ONLY_URGED = phrase(
+    f"[让叫喊劝]我[^，。假]{{0,6}}请个?假.*(?:我说不|我没(?:答应|同意|听|请)|(?:{EVENT}|我说.*)我(?:还是|肯定|一定)?[得要][去来]的?{_END})(?!.*假)"
+)
+"""我对象让我请假，我说不行"""
+_ONLY_WISHES = phrase(
+    "^(?:我|一直|早就|总|老|本来|都|挺|很)*想(?:[跟和找]|着)[^，。了过完]*[谈聊][^，。了过完]*[，。 ][^了过完]*(?:不上|没[时空顾约]|抽不)"
 )
 _HAS_TO_GO = phrase(
     f"^[^假{PAUSE}]*{EVENT}我?(?:不(?:去|来|参加)不(?:行|合适|好)|不能不(?:去|来|参加)){_END}"
@@ -128,7 +135,11 @@ def _of_his_own(said: Said, holding: list[str]) -> Iterator[Mentioned]:
         yield Mentioned.AS_NOT_COUNTING
     is_to_come = bool(holding) and all(map(_LATER.search, holding))
     is_of_today = said.glance(Tense.PAST) == said.today or not any(re.match(DAY, one) for one in holding)
-    if is_to_come or (said.has(_IS_A_PLAN) and is_of_today and not any(map(_HAS_BEEN.search, holding[:1]))):
+    if (
+        is_to_come
+        or said.has(_ONLY_WISHES)
+        or (said.has(_IS_A_PLAN) and is_of_today and not any(map(_HAS_BEEN.search, holding[:1])))
+    ):
         yield Mentioned.FOR_LATER
 
 
@@ -142,4 +153,10 @@ def _is_no_request(said: Said) -> bool:
         else before.aside().span(Tense.FUTURE)
     )
     is_over = before.has(_OF_THE_PAST) or (span is not None and span["to"] < str(said.today))
-    return is_over or said.has(_HAS_TO_GO) or said.has(_WAS_REFUSED) or said.has(_ALL_BUT_ME)
+    return (
+        is_over
+        or said.has(_HAS_TO_GO)
+        or said.has(_WAS_REFUSED)
+        or said.has(_WAS_ONLY_URGED)
+        or said.has(_ALL_BUT_ME)
+    )

@@ -67,6 +67,8 @@ _OF_A_RECORD = phrase(
     "(?:刚才|刚刚|上一?条|前面)(?:那条|[的登说发报记]|我[登说发报记])|登的|[登记写报]成|^更正"
 )
 """There the old value tells which record is to be put right."""
+_A_PAIR = phrase(f"从{DAY}请假?到{DAY}|{ITEM}.*应到{NUMBER}人?，?实到{NUMBER}")
+"""Where he does not turn, these take the place of nothing."""
 _ONLY_STRESSES = phrase("(?:就?[按签记算写以登]这个.{0,2}|不好意思|抱歉|忙晕了)")
 
 
@@ -94,7 +96,7 @@ class Mended:
 
 def mended(said: Said, *, anyhow: bool = False) -> Mended | None:
     """`anyhow`: it is known that there is a slip, though no word tells of it."""
-    if said.has(_OF_A_RECORD):
+    if said.has(_OF_A_RECORD) or (said.has(_A_PAIR) and not TURNS.search(said.text)):
         return None
     mends = sorted((one for kind in _RUNS if (one := _mend(said, kind, anyhow))), key=lambda one: -one.old[0])
     if not mends:

@@ -26,6 +26,7 @@ from bot.language.pruning.left_aside import (
     TOLD_BY_ITS_NUMBER,
     one_by_name,
     still_of_them,
+    without_those_only_looked_at,
     without_what_is_left_aside,
 )
 from bot.language.pruning.not_this_time import as_it_is_now
@@ -295,7 +296,7 @@ _WHAT_IT_WAS_ABOUT = phrase("(?:内容|主要|主题)[是为：]")
 
 
 def _of_the_others(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
-    found = without_what_is_left_aside(said)
+    found = without_what_is_left_aside(without_those_only_looked_at(said))
     if found is None:
         return None
     words, aside = found

@@ -11,6 +11,7 @@ from bot.language.marking.mood import asks
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.lengths import of_each_of_them, on_all_its_days, part_by_part
+from bot.language.slots.no_strays import TALKED_AT_LAST
 from bot.language.slots.only_named import only_who_took_part
 from bot.language.slots.persons import without_their_talks
 
@@ -329,7 +330,8 @@ def talk(said: Said) -> list[Reading]:
     people = _names(said.part(_NOT_YET.sub("", _ONLY_WITH.split(_SPOKEN_OF.sub("谈了", said.text))[-1])))
     not_held = {one.name for found in _CAME_TO_NOTHING.findall(said.text) for one in said.named(found)}
     people = [name for name in people or () if name not in not_held] or None
-    day = said.today if _is_of_just_now(said) else _done_on(said)
+    at_last = TALKED_AT_LAST.search(said.text)
+    day = said.today if _is_of_just_now(said) else _done_on(said.part(at_last[0]) if at_last else said)
     if not people:
         said.ask(_with_whom())
     his_own = "我" in _FOR_ME.sub("", said.text)

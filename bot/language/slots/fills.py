@@ -38,7 +38,7 @@ from bot.language.slots.item_matters import belonging, item_matter, names_an_obj
 from bot.language.slots.leave_counted import each_by_its_date
 from bot.language.slots.leave_days import is_one_stretch
 from bot.language.slots.leave_story import without_the_days_of_its_reason
-from bot.language.slots.one_heading import under_one_heading
+from bot.language.slots.no_strays import loses_one_end, loses_what_is_tied
 from bot.language.slots.pauses import with_pauses
 from bot.language.slots.persons import his_own_study
 from bot.language.slots.plainly_told import plainly_told
@@ -297,16 +297,6 @@ def fill(said: Said, intent: Intent) -> list[Reading]:
     return next(fillings(said, intent))
 
 
-_HELD_AND_DISCUSSED = phrase(
-    f"(?:[开上展]了|开的|召开)({EVENT})(?!.*(?:不[对是]|错了)).*(?:(?:研究|讨论|商量|部署)[^，。]*{EVENT}|，(?:传达)?{EVENT}(?:了[^，。]{{2}}|[^，。]{{2,}}精神))"
-)
-"""开了支委会，研究了民主评议: whatever the weights say, it is the first that has met."""
-
-
-_STUDIED_THEN = phrase(f"({DAY})(?:自?学|看|读)了{DAY}")
-"""昨天学了12月1日的评论: the second day is of the topic."""
-
-
 _A_PAUSE = phrase("[，。；！？… \n](?=.)")
 IN_ONE_BREATH = 14
 _A_STORY_BETWEEN = phrase(f"{DAY}.{{3,}}{EVENT}|{EVENT}.{{2,}}{DAY}")
@@ -334,14 +324,10 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
         if of_another or is_a_journey or _names_each_once(said)
         else sifting.sifted(said, intent, found)
     )
-    held = _HELD_AND_DISCUSSED.search(said.text) if intent is Intent.LOG_MEETING else None
-    held = held or (_STUDIED_THEN.match(said.text) if intent is Intent.LOG_STUDY else None)
-    if (held is not None and held[1] not in likeliest.text) or said.has(HELD_WITH_IT):
+    if loses_what_is_tied(said, likeliest, intent) or said.has(HELD_WITH_IT):
         likeliest, other = said, None
-    if likeliest is not said and intent is Intent.LOG_MEETING and _loses_one_of_a_row(said, likeliest):
-        likeliest, other = said, None
-    if intent is Intent.LEAVE and any(_loses_one_end(said, one) for one in (likeliest, other) if one):
-        likeliest, other = (said if _loses_one_end(said, likeliest) else likeliest), None
+    if intent is Intent.LEAVE and any(loses_one_end(said, one) for one in (likeliest, other) if one):
+        likeliest, other = (said if loses_one_end(said, likeliest) else likeliest), None
     if likeliest is not said:
         del said.questions[asked_before:]
         found = list(FILLS[intent](likeliest))
@@ -351,19 +337,6 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
         otherwise = list(FILLS[intent](aside))
         if not aside.questions:
             yield otherwise
-
-
-_FROM_TO = phrase(f"{DAY}[到至~-]{DAY}")
-
-
-def _loses_one_end(said: Said, sifted: Said) -> bool:
-    """下周一至周五: both days are of the leave, or neither is."""
-    return said.has(_FROM_TO) and [len(list(one.values(DAY))) for one in (said, sifted)] == [2, 1]
-
-
-def _loses_one_of_a_row(said: Said, sifted: Said) -> bool:
-    """开了组织生活会并进行了民主评议"""
-    return len(under_one_heading(said)) > len(set(sifted.values(EVENT))) > 0
 
 
 def prepared(said: Said, intent: Intent) -> Said:

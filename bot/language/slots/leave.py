@@ -173,6 +173,9 @@ _WILL_COME = phrase(
 def _without_what_is_attended(said: Said) -> Said:
     """下周的, 下周五那次 are another session of the kind that was named there."""
     rest = _WILL_COME.sub("", said.text)
+    days = re.findall(DAY, said.text)
+    if len(days) == 1 and days[0] not in rest and re.match(PART, rest):
+        rest = days[0] + rest  # 明天上午的党课我参加，下午的学习请假
     if not re.search(EVENT, rest) and (named := re.search(EVENT, said.text)):
         rest = re.sub(f"({DAY}|{PERIOD})(?:的|那[次回场个])", rf"\1{named[0]}", rest, count=1)
     return said.part(rest)
@@ -262,6 +265,7 @@ _ALL_THERE_IS = phrase(
 
 _IS_BEHIND_HIM = phrase("(?:出差|培训)刚?回来(?![，。 ]|再)")
 """出差回来感冒了"""
+_IS_NOT_ILL = phrase("我(?:自己|本人)?(?:没有?病|没生病|不是生?病了?)[，。 ]是?")
 _HIS_OLD_COMPLAINT = phrase("^[^陪带送他她]*(?<![^，。 我])老毛病[^陪带送]*$")
 _TIME_OFF_FOR_IT = phrase("[值加夜]班[后完的]?[要得]?[补调倒]休")
 _TAKES_A_CHILD_THERE = phrase(
@@ -277,7 +281,7 @@ _IS_SEEN_TO = phrase(
 
 def _last_reason(said: Said) -> str | None:
     """出差，不对，是去医院; 开庭是上午，下午是带孩子打疫苗: what he turns to, where that names one."""
-    said = said.part(_IS_SEEN_TO.sub("", said.text))
+    said = said.part(_IS_SEEN_TO.sub("", _IS_NOT_ILL.sub("", said.text)))
     if (back := _IS_BEHIND_HIM.search(said.text)) and away.reason(said.text[back.end() :]):
         said = said.part(said.text.replace(back[0], ""))
     said = said.part(_CANNOT_COME.sub("来不了", said.text))

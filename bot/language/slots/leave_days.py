@@ -21,7 +21,7 @@ _PAST_MISS = phrase(
     "|^(?!.*(?:不了|差点|[要得别])).*忘[了记]*请假"
 )
 _FORGOT_TO_ASK, _SOON_AFTER_FRIDAY = phrase("^(?!.*(?:不了|差点|[要得别])).*假忘[了记]*请"), (6, 7, 1)
-RANGE = phrase(rf"({DAY})(?:{PART})?(?:开始|起|往后)?(?:，)?(?:到|至|-|~|—)(?:{PART})?({DAY})")
+RANGE = phrase(rf"({DAY})(?:{PART})?(?:开始|起|往后)?(?:，|请假?(?=到))?(?:到|至|-|~|—)(?:{PART})?({DAY})")
 _LONG_STRETCH = phrase(
     rf"({DAY})[^。；{DAY[1:-1]}]{{0,16}}(?:住|待|休|出差|一直|养|忙|请假?|[，计概能][要得])到({DAY})"
 )
@@ -29,7 +29,7 @@ _THERE_AND_BACK = phrase(
     f"({DAY})(?:{PART})?，?[我要得就]*(?:走|去(?!不)|[飞赴]|出发|动身)[^。；假{DAY[1:-1]}]{{0,12}}({DAY})(?:{PART})?[才就]?能?返?回(?!不)"
 )
 _IN_AND_OUT = phrase(
-    f"({DAY})(?:{PART})?[^。；{DAY[1:-1]}]{{0,4}}(?:[住入]院|手术|出差|外出|培训)[^。；{DAY[1:-1]}]{{0,14}}({DAY})(?:{PART})?才?能?(?:出院|回[来院]|结束)"
+    f"({DAY})(?:{PART})?[^。；{DAY[1:-1]}]{{0,4}}(?:[住入]院|手术|出差|外出|培训)[^。；{DAY[1:-1]}]{{0,14}}({DAY})(?:{PART})?才?能?(?:出院|出(?=[，。]|$)|回[来院]|结束)"
 )
 _FROM_ITS_START = phrase(f"({DAY})开始[^。；假{DAY[1:-1]}]{{0,6}}?(?:到|(?={DAY}结束))({DAY})")
 _FIRST_TO_LAST = phrase(
@@ -37,7 +37,8 @@ _FIRST_TO_LAST = phrase(
 )
 """21号住院，23号手术，30号出院"""
 _AS_ON_A_FORM = phrase(f"(?:起|开始)[^\n]{{0,3}}：({DAY})\n(?:止|结束|截止)[^\n]{{0,3}}：({DAY})")
-_UNTIL = phrase(rf"(?<![排改挪定推调约])(?:到|至)({DAY})")
+_UNTIL = phrase(rf"(?<![排改挪定推调约])(?<!提前)(?:到|至)({DAY})")
+_ASKS_UNTIL = phrase(f"请假到({DAY})")
 _FROM = phrase(rf"({DAY})(?:{PART})?(?:开始|起(?!床))")
 _DAYS_OF_A_MONTH = phrase(rf"({NUMBER})号?(?:到|至|[-~—])({DAY})")
 _THAT_DAYS_SESSION = phrase(f"(?:{DAY}|{PART})(?:{PART}|的|那[个次场天]?)*(?:{EVENT}|会|活动)")
@@ -115,6 +116,8 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
         return {"date": said.resolve(said.marks.value(alone[1]), tense)}
     if found is not None:
         its_first, its_last = said.marks.value(found[1]), said.marks.value(found[2])
+        if _is_turned_round(its_first, its_last) and said.first(PERIOD) is None:
+            return {}
         first = _under_way_since(said, its_first, its_last) or said.resolve(its_first, tense)
         last = _after(said, its_last, first)
         friday = _friday_behind(said, first, last) if said.has(_FRIDAY_APART) else None
@@ -128,7 +131,8 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
         return {"from": last.replace(day=min(last.day, int(said.marks.value(found[1])))), "to": last}
     found = _UNTIL.search(said.text)
     begins = _FROM.search(said.text)
-    if found is not None and (begins is not None or len(list(said.values(DAY))) == 1):
+    found = _ASKS_UNTIL.search(said.text) or found
+    if found is not None and (begins is not None or len(list(said.values(DAY))) == 1 or _is_from_now(said)):
         first = said.resolve(said.marks.value(begins[1]), Tense.FUTURE) if begins is not None else said.today
         return {"from": first, "to": _after(said, said.marks.value(found[1]), first)}
     of_study = _study_day_among_others(said, tense) if study else None
@@ -169,6 +173,19 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
     if period is not None and not (study and named is not None and named.unit == "week"):
         return {"from": date.fromisoformat(period["from"]), "to": date.fromisoformat(period["to"])}
     return {}
+
+
+def _is_from_now(said: Said) -> bool:
+    """请假到27号，我弟后天也回: no day to come stands before it, on which it might begin."""
+    until = _ASKS_UNTIL.search(said.text)
+    before = said.part(said.text[: until.start()]).values(DAY) if until else ()
+    days = (one.on(said.today, Tense.FUTURE, said.calendar) for one in before)
+    return until is not None and all(one is not None and one <= said.today for one in days)
+
+
+def _is_turned_round(first: Day, last: Day) -> bool:
+    """24号到23号 is a slip, and no month."""
+    return bool(first.day and last.day) and not last.month and 0 < (first.day or 0) - (last.day or 0) <= 3
 
 
 def _fills_it(said: Said, length: Length) -> bool:

@@ -43,10 +43,10 @@ PUT_RIGHT = phrase(
 _DECIDED = phrase(
     "(?P<verb>研究部署|研究讨论|学习讨论|传达学习|学习传达|集体学习|研究|讨论|传达|部署|安排(?!.个?会|在|好)|听取|通过|审议|选举"
     "|表决(?!结果|情况|[：赞同]|.[票个人])|通报|观看|参观(?!了?$)|围绕|重温|交流|商量|商议|商讨|议一?议|议(?=了|的是)|(?<=[， ])议(?![题程定])|研讨|(?<!规)定了?(?!在|于|到|为|[\ue600-\ue7ff])"
-    f"|讲(?!课|题目|[是：]{NAME}|得|[吧完]|[改换]|[错岔]|党课|话|评|座|人|师|武|习所))(?:了|的是|的|一下)?{_BODY.format('t')}{_END}"
+    f"|(?<![跟和同给][你您])讲(?!课|题目|[是：]{NAME}|得|[吧完]|[改换]|[错岔]|党课|话|评|座|人|师|武|习所))(?:了|的是|的|一下)?{_BODY.format('t')}{_END}"
 )
 _STUDIED = phrase(
-    f"(?:(?<=[室厅]){EVENT}{NUMBER}?下|(?<=[室厅]){EVENT}一下|(?:自学|补学|自己学|学|看|读|念|啃|听|讲|上)(?:习)?(?:完)?(?:的是|的|了|过)|(?:自学|补学|共同学)|学习的是"
+    f"(?:(?<=[室厅]){EVENT}{NUMBER}?下|(?<=[室厅]){EVENT}一下|(?:自学|补学|自己学|学|看|读|念|啃|听|(?<![跟和同给][你您])讲|上)(?:习)?(?:完)?(?:的是|的|了|过)|(?:自学|补学|共同学)|学习的是"
     f"|{EVENT}(?:了|的是|的|完了?)|(?:学|看|读)(?={LENGTH})|(?<=打卡)[，：: ]?|材料(?:是|为)"
     f"|{EVENT}(?={LENGTH}))(?:{LENGTH}的?)?{_BODY.format('t')}{_END}"
 )
@@ -137,7 +137,9 @@ def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said
     if long_title is not None:
         return Topic(_readable(said, long_title["t"]), False), said.part(said.text[: long_title.start()])
     if (lecture := _A_LECTURE_AND_ITS_TITLE.search(said.text)) and not said.has(_LABELLED):
-        return Topic(_readable(said, lecture["t"]), False), said.part(said.text.replace(lecture["all"], "", 1))
+        return Topic(_readable(said, lecture["t"]), False), said.part(
+            said.text.replace(lecture["all"], "", 1)
+        )
     patterns = (_LABELLED, _STUDIED, _DECIDED) if studied else (_LABELLED, _DECIDED, _STUDIED)
     for pattern in patterns:
         for found in pattern.finditer(said.text):
@@ -263,7 +265,9 @@ _TAKEN = phrase(
     "|[，； ][^，。； ]{0,24}(?:被[^，。； ]{0,6}[占用订借]了|用不了了?|在装修|有人用了?)。?$"
 )
 """五楼那间被占了，换到六楼: where it cannot be."""
-_ROOM = phrase(r"(?<=[点半])[1-9][01]\d(?=召?开|[，。 ]|$)|(?:(?<=[， 在])[1-9][01]\d|(?<=[， ])(?![在到去])[\u4e00-\u9fff]{2,7}[室厅])(?=[，。 ]|$)")
+_ROOM = phrase(
+    r"(?<=[点半])[1-9][01]\d(?=召?开|[，。 ]|$)|(?:(?<=[， 在])[1-9][01]\d|(?<=[， ])(?![在到去])[\u4e00-\u9fff]{2,7}[室厅])(?=[，。 ]|$)"
+)
 """…，306，…: a room, by its number or its name alone."""
 _NO_PLACE = phrase(
     f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开|不[变动改]|^[同跟和]|照[旧常]|一样|同上|[漏错忘][说掉]?[了啦]|没[写填了]|咋|不对|有误|通知|提醒|[跟和给]我|说[过了]|几个字|^[动改换调变]整?一?下$|没有?改|？"

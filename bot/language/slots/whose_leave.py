@@ -90,6 +90,16 @@ _STANDS_IN_HIMSELF = phrase(
 """张明让我替他开庭，周五学习请假; 明天请假，孙涛病了我替他值班"""
 
 
+_STAYS_BEHIND = phrase(
+    f"^{NAME}留在?(?:家里|庭里|院里|下)(?:看[摊家]儿?|值守)[，。 ](?=我)|(?<=假)[，。 ]?{NAME}留在?(?:家里|庭里|院里|下)[，]?[他她](?:照常)?(?:参加|去|来)。?$"
+)
+"""孙涛留在家里看摊: of those who go out, he is the one who does not."""
+
+
+def without_who_stays_behind(said: Said) -> Said:
+    return said.part(_STAYS_BEHIND.sub("", said.text))
+
+
 def without_a_stand_in(said: Said) -> Said:
     """我生病请假，祁佳替我开庭: what she does is not why he is away, where he has a reason of his own."""
     said = said.part(_STANDS_IN_HIMSELF.sub("我", said.text))

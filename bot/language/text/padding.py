@@ -5,7 +5,9 @@ from collections.abc import Container
 
 from bot.language.phrase import phrase
 
-_PADDED = phrase(r"(?<=([一-鿿]))(?:\u3000| {2})(?=([一-鿿]))|(?<=(?<![一-鿿])([一-鿿])) (?=([一-鿿])(?![一-鿿]))")
+_PADDED = phrase(
+    r"(?<=([一-鿿]))(?:\u3000| {2})(?=([一-鿿]))|(?<=(?<![一-鿿])([一-鿿])) (?=([一-鿿])(?![一-鿿]))"
+)
 """One narrow blank parts words too often: there the two must stand by themselves."""
 
 
