@@ -141,7 +141,9 @@ def _with_the_others(message: Message, told: Slots, there: ThoseThere) -> Slots 
     groups = {one.group for one in there.people}
     if event is Event.GROUP_MEETING and "group" not in slots and len(groups) == 1 and None not in groups:
         slots["group"] = groups.pop()
-    if slots.get("branch", branch) != branch or (event is Event.GROUP_MEETING and "group" not in slots):
+    if slots.get("branch", branch) != branch or (
+        event is Event.GROUP_MEETING and "group" not in slots and message.branch.groups > 1
+    ):
         return None
     due = [one.name for one in due_people(message.roster, event, branch, on, slots.get("group"))]
     came = {*(one.name for one in there.people), *map(slots.get, _PARTS), *slots.get("late", ())}

@@ -135,8 +135,10 @@ class Reader:
         """A notice, minutes or a list, of somebody who keeps them."""
         if not speaker.offices or not MAY_BE_PASTED.search(text):
             return None
-        marked, names = partial(self.marked, speaker=speaker, at=at), self._roster.names
-        return as_pasted(closed_up(text, names), names, marked, lambda frame: read(frame, speaker, at))
+        names = {one.name for one in self._roster.members(speaker.branch, at.date())}
+        marked = partial(self.marked, speaker=speaker, at=at)
+        plainly = partial(self._plainly, speaker=speaker, at=at)
+        return as_pasted(closed_up(text, names), names, marked, lambda one: read(one, speaker, at), plainly)
 
     def _plainly(self, text: str, speaker: Person, at: datetime) -> Understanding:
         text = self._as_no_letter(text, speaker, at)

@@ -13,7 +13,17 @@ from bot.chat import ENTERED, Address, Attachment, Incoming, Reply
 from bot.conversation.dispatch import Dispatcher
 from bot.conversation.turn import Dialogue
 from bot.delivery.collector import Collector
-from bot.domain.people import OFFICE_NAMES, ROLE_NAMES, STATUS_NAMES, Branch, Office, Person, Role, Roster
+from bot.domain.people import (
+    OFFICE_NAMES,
+    ROLE_NAMES,
+    STATUS_NAMES,
+    Branch,
+    Office,
+    Person,
+    Role,
+    Roster,
+    Spell,
+)
 from bot.ground.almanac import load_calendar
 from bot.ground.clock import ZONE
 from bot.ground.files import Files as KeptFiles
@@ -27,7 +37,7 @@ from tests.dialogs.members import END
 from tests.dialogs.wires import DOORS, PATIENCE, Wire, wired
 
 HERE = Path(__file__).parent
-SILENCE = "（不回答）"
+SILENCE, EXEMPT = "（不回答）", "免于参加"
 NONCE = "5eed" * 16
 """What chance gives on this stage."""
 
@@ -59,7 +69,8 @@ def read_roster(more: str = "") -> Roster:
                 offices=frozenset() if office == "-" else frozenset({Office(codes[office])}),
                 status=statuses[status],
                 roles=frozenset({Role(roles[more])}) if more in roles else frozenset(),
-                aliases=() if more == "-" or more in roles else (more,),
+                aliases=() if more in ("-", EXEMPT, *roles) else (more,),
+                exempt=Spell(date(2026, 7, 1)) if more == EXEMPT else None,
                 joined_party_on=date(2010, 7, 1),
             )
         )

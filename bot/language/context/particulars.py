@@ -63,7 +63,10 @@ _RECORDS = {
     "志愿服务": phrase("志愿|法律咨询"),
     "谈心谈话": phrase("谈[心话]"),
     "学习登记": phrase("(?<!不是)自学"),
-    **{kind: phrase(f"(?<!不是){kind}(?![留不别照保了过])") for kind in ("签到", "补学")},
+    **{
+        kind: phrase(f"^(?!.*不用?请了).*(?<!不是){kind}(?![留不别照保了过])", re.DOTALL)
+        for kind in ("签到", "补学")
+    },
 }
 """Those that a message names by words of their own."""
 

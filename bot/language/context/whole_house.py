@@ -48,12 +48,12 @@ _SUBJECTS = (
     ),
     Subject(("整改|问题", "[逾超]期|拖[得的着延]", _WHICH), _I.QUERY_ITEMS, {"branch": ALL, "state": "overdue"}),
     Subject(("书记", "[讲上].?党课", f"们|都|{_WHICH}"), _I.QUERY_MISSING, {"what": "lecturing"}),
-    Subject(("平均得?分|得?分数?平均",), _I.QUERY_RANKING, {"mean": True}),
+    Subject(("平均.{0,4}分|得?分数?平均",), _I.QUERY_RANKING, {"mean": True}),
     Subject(("(?:[没未]有?|不)被?扣过?分|一分.?没扣|满分", _WHICH, _A_BRANCH), _I.QUERY_RANKING, {"lost": 0}),
     Subject(("[去上]年|往年", "进步|退步|保得?住|[降掉]星|下滑|星级.{0,2}[对比]"), _I.QUERY_RANKING, {"what": "falling"}),
     Subject(("[评出有上](?:几|多少)[个家]?[三四五]星|[三四五]星.{0,4}(?:几|多少)[个家]",), _I.QUERY_RANKING, {"what": "star_counts"}),
     Subject(
-        ("短板|薄弱(?:环节|点|项|在)|弱项|哪[一]?[块项方].{0,2}最?[弱差]|(?:重点|该).{0,2}抓(?:什么|啥|哪)|容易出问题|容易[丢扣]分",),
+        ("短板|薄弱(?:环节|点|项|在)|弱项|哪[一]?[块项方].{0,2}最?[弱差]|(?:重点|该).{0,2}抓(?:什么|啥|哪)|容易出问题|容易[丢扣]分|扣分.*哪几?[项块]",),
         _I.QUERY_RANKING,
         {"what": "weak_everywhere"},
     ),
@@ -70,7 +70,7 @@ _OF_A_RULE = phrase(
     "标准|规定|条件|要求|名额|[怎咋]么?[算计办弄处]|如何[算计处]|意思|什么[是叫]|会不会|[扣得加](?:几|多少)|算不算|[要用]不[要用]|可不可以|可以[^，。]*吗|影响[评得]|才[能算]"
 )
 _OF_SOME = phrase("[我咱]们?的?(?:支部|庭|组)|本支部|我(?:自己|本人|的|[今这上])|[他她]们?|[这那该]个?支部")
-_OF_ALL = phrase("全院|机关|各支部|哪[个些几]+支部|[哪几]家|的支部|院里|书记们")
+_OF_ALL = phrase("全院|机关|各支部|各家|哪[个些几]+支部|[哪几]家|的支部|院里|书记们")
 _SAYS_LITTLE = frozenset({"branch", "period", "topic", "year"})
 _OF_ONE_BRANCH = frozenset({_I.QUERY_STANDING, _I.QUERY_GAP, _I.QUERY_OWN})
 _STAYS = WRITES | {_I.EXPORT, _I.REFUSE_SECRET, _I.CONFIRM, _I.CANCEL}

@@ -42,7 +42,7 @@ _WORDS = (
     (phrase("^(?!.*[没未再要]).*(?:已经?[补自]|补[学课]?[完过好了]|[学看]完)"), Says.MADE_UP),
     (phrase(away.LATE), Says.LATE),
     (phrase(f"{away.LEAVE}|^假$|[来去到加]不[了成]|不能(?:参加|[来去到])|无法参加"), Says.LEAVE),
-    (phrase("^(?!.*[不没未]).*(?:参加|^[已准按能]?时?[到来]了?$|^收到|^[+＋]1$|^出席$|^可以$)"), Says.COMES),
+    (phrase("^(?!.*[不没未]).*(?:参加|^[已准按能]?时?[到来]了?$|^收到|^[+＋]1$|^出席$|^可以$|^1$|跟车|自驾|坐车)"), Says.COMES),
     (phrase(away.REASON), Says.LEAVE),
     (phrase(f"{away.ABSENT}|^缺$"), Says.ABSENT),
 )  # fmt: skip
@@ -50,11 +50,12 @@ _WORDS = (
 _REASONS: dict[Reason | None, str] = {
     Reason.OFFICIAL_DUTY: "公务", Reason.ILLNESS: "生病", Reason.FAMILY: "家里有事", Reason.OTHER: "私事",
 }  # fmt: skip
-_OF_HIS_GROUP = phrase("^第?[一二三四1-4]党?小?组[- ：]?")
+_OF_HIS_GROUP = phrase("^(?:第?[一二三四1-4]党?小?组[- ：]?|[一-鿿]{1,4}[庭局室处部]-)")
 _WHEN_HE_WROTE = phrase(r"(?:[\d/-]+ |[上下]午 ?)?\d{1,2}:\d\d(?::\d\d)?")
 _AN_EXAMPLE = phrase(r"例[ ：如]|格式|\d{0,2}$")
 _IN_A_ROW = phrase("[^ ]+(?: (?:假|请假|缺席?|[已迟]?到)(?= |$))?")
-FEWEST, LONGEST_NAME = 2, 12
+_CLOSES_IT = phrase("(?:我?都?(?:同意|批)了|请批准|谢谢|(?:以上|一?共).{1,2}人|[，。！ ])+")
+FEWEST = 2
 
 
 def head_and_entries(lines: Sequence[Line], names: Collection[str]) -> tuple[list[Line], list[Entry]]:
@@ -67,9 +68,9 @@ def head_and_entries(lines: Sequence[Line], names: Collection[str]) -> tuple[lis
             entries += each
         elif entries and _WHEN_HE_WROTE.fullmatch(entries[-1].words):
             entries[-1] = Entry(entries[-1].name, line.words)
-        elif entries and line.words:
+        elif entries and line.words and not _CLOSES_IT.fullmatch(line.words):
             return list(lines), []
-        elif not _AN_EXAMPLE.match(line.words):
+        elif not entries and not _AN_EXAMPLE.match(line.words):
             head.append(line)
     is_a_list = FEWEST <= len(entries) == len({one.name for one in entries})
     return (head, entries) if is_a_list else (list(lines), [])
@@ -86,5 +87,8 @@ def _entries_in(line: Line, names: Collection[str]) -> Iterator[Entry]:
 
 
 def _entry(words: str, names: Collection[str]) -> Entry | None:
-    name = next((words[:size] for size in range(LONGEST_NAME, 1, -1) if words[:size] in names), "")
-    return Entry(name, words[len(name) :].removeprefix("同志").strip(" （）：，。-")) if name else None
+    """By his whole name, or by a given name that is nobody else's."""
+    whole = max((name for name in names if words.startswith(name)), key=len, default="")
+    given = [name for name in names if len(name) == len("程冬梅") and words.startswith(name[1:])]
+    name, called = (whole, whole) if whole or len(given) != 1 else (given[0], given[0][1:])
+    return Entry(name, words[len(called) :].removeprefix("同志").strip(" （）：，。-")) if name else None

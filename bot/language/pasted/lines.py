@@ -9,7 +9,7 @@ from bot.language.phrase import phrase
 from bot.language.text.normalise import clean
 
 _OF_IT = "(?:会议|活动|授课|学习|开会|召开|党课)?"
-_PEOPLE = "(?:人员|人|同志|党员|情况|名单)?(?:及[原事][因由])?"
+_PEOPLE = "(?:人员|人|同志|党员|情况|名单)?(?:及[原事][因由])?(?:（[0-9]+人?）)?"
 
 
 class Field(Enum):
@@ -24,22 +24,20 @@ class Field(Enum):
     LECTURER = "(?:主讲|授课|讲课|领学)人?"
     DUE = "应[到参]会?(?:人数|人)?"
     PRESENT = "实[到参]会?(?:人数|人)?"
-    THERE = f"(?:参[加会]|出席|到会|与会|听课){_PEOPLE}|人员|带队|(?:参加)?范围|第?[一二三四1-4]党?小?组"
+    THERE = f"(?:参[加会]|出席|到[会场]|与会|听课|已签到){_PEOPLE}|人员|带队|(?:参加)?(?:范围|对象)|第?[一二三四1-4]党?小?组"
     LEAVE = f"(?:因[公病事])?请假{_PEOPLE}"
-    ABSENT = f"(?:无故)?(?:缺[席勤]|未到会?){_PEOPLE}"
+    ABSENT = f"(?:无故)?(?:缺[席勤]|未(?:到会?|参加|签到)){_PEOPLE}"
     LATE = f"迟到{_PEOPLE}"
     OBSERVERS = f"列席{_PEOPLE}"
     VOTES = "表决(?:结果|情况)?"
     LENGTH = f"{_OF_IT}时长"
     TOPIC = f"{_OF_IT}(?:主题|题目|课题)"
-    AGENDA = (
-        f"(?:主要|{_OF_IT})(?:议[题程]|内容)[一二三四五六1-6]?|(?:拟议|研究|讨论)事项|{_OF_IT}(?:安排|流程)"
-    )
+    AGENDA = f"(?:主要|{_OF_IT})(?:议[题程]|内容)[一二三四五六1-6]?|(?:拟议|研究|讨论)事项|{_OF_IT}(?:安排|流程|过程)|摘要|第一议题"
     ASIDE = (
-        "(?:有关|相关|会议|工作|学习)?要求|注意事项|基本情况|(?:会议|形成)?(?:决[议定]|议定)(?:事项)?|发言(?:要点|情况|摘要)?"
-        "|联系(?:人|电话)|审核人?|书记(?:审?签字?)|活动形式|供稿"
+        "(?:有关|相关|会议|工作|学习)?要求|注意事项|活动目的|分工|待办|(?:会议|形成)?(?:决[议定]|议定)(?:事项)?|发言(?:要点|情况|摘要)?"
+        "|联系(?:人|电话)|审核人?|书记(?:审?签字?)|活动形式|供稿|抄?[报送]"
     )
-    PROSE = "备注|说明"
+    PROSE = "备注|说明|基本情况|时间、?地点"
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,15 +54,17 @@ _ANY = "|".join(f"(?P<{one.name}>{one.value})" for one in Field)
 _LABEL = phrase(f"(?:{_ANY})(?:[： ]|$)")
 _NEXT_LABEL = phrase(f"[ ，；](?=(?:{'|'.join(one.value for one in Field)})：)")
 _NUMBERING = phrase(
-    r"[·*#>■-◿★-]|（?[一二三四五六七八九十]{1,2}[、）。]|（?\d{1,2}[、）。]|\d\.\d (?=\D)|\d{1,2}\.(?!\d)|\d (?=[一-鿿])"
+    r"[·*#>■-◿★-]|（?[一二三四五六七八九十]{1,2}[、）。]|（?\d{1,2}[、）。]|\d\.\d (?=\D)|\d{1,2}\.(?!\d)|\d (?=[一-鿿])|\d(?=[一-鿿]{2,4}：)"
 )
 _BRACKETED = phrase("^【([^】]{2,6})】：?")
-_SPREAD_OUT = phrase(r"^(?:[一-鿿] )+[一-鿿](?=：|$)")
+_SPREAD_OUT = phrase(r"^(?:[一-鿿] )+[一-鿿] ?(?=：|$)")
 _PICTURED = str.maketrans(
     {**dict.fromkeys("📅🗓📆⏰🕒", "时间："), "📍": "地点：", **dict.fromkeys("👉📖📝", "内容：")}
 )
 _PICTURE_AND_LABEL = phrase("^(?:时间|地点|内容)： ?(?=[一-鿿]{2,4}：)")
-_TICKS = str.maketrans({**dict.fromkeys("√✓✔✅", "到"), **dict.fromkeys("×✗✘❌", "缺席")})
+_TICKED, _CROSSED = phrase(r"(?<=[一-鿿])\s?[√✓✔✅]"), phrase(r"(?<=[一-鿿])\s?[×✗✘❌]")
+_NOT_TICKED = phrase(r"[□☐] ?[^\s□☐☑√]+")
+"""☑党员大会 □支委会"""
 _CELLS = phrase("[\t|｜]+")
 _BETWEEN_NAMES = phrase("同志|[、，；。 /]")
 _LISTS = frozenset({Field.THERE, Field.LEAVE, Field.ABSENT, Field.LATE, Field.OBSERVERS})
@@ -103,7 +103,8 @@ def is_the_head_of_a_sheet(line: Line) -> bool:
 
 def _labelled(typed: str, names: Collection[str]) -> Iterator[Line]:
     """主持：张华　记录：李娜 is two."""
-    words = clean(_as_a_form(typed).translate(_PICTURED).translate(_TICKS))
+    ticked = _CROSSED.sub("缺席", _TICKED.sub("到", _NOT_TICKED.sub("", typed)))
+    words = clean(_as_a_form(ticked).translate(_PICTURED))
     numbering = _NUMBERING.match(words)
     words = _PICTURE_AND_LABEL.sub("", words[numbering.end() if numbering else 0 :].strip())
     words = _SPREAD_OUT.sub(lambda found: found[0].replace(" ", ""), words)

@@ -10,7 +10,7 @@ from bot.language.intents import Intent
 from bot.language.marking.mood import forwarded
 from bot.language.pasted.entries import Entry, Says, head_and_entries
 from bot.language.pasted.lines import Field, Line, is_the_head_of_a_sheet, lines_of, names_in
-from bot.language.pasted.prose import dealt_with, on_leave, particulars
+from bot.language.pasted.prose import dealt_with, its_day, on_leave, particulars
 from bot.language.pasted.title import Title, day_in, is_a_title, title_of
 from bot.language.phrase import phrase
 from bot.language.slots.resolving import items_of
@@ -22,6 +22,7 @@ class Lies(Enum):
     AHEAD = auto()
 
 
+ROLL = "参加人员："
 WhenIs = Callable[[str], Lies | None]
 
 
@@ -39,10 +40,13 @@ class Paper:
 _HEADED = phrase("【[^】]{0,6}(?:通知|记录|纪要|动态|简报)】|[^，。]{2,16}(?:通知|纪要)[： ]")
 _IS_MORE_THAN_A_PAPER = phrase(
     r"\A[^\n]{0,12}(?:通知(?:一下)?(?:大家|全体|各|他们)|转[告发]|群发|发给|提醒|告诉|导出|检查|问题|整改)|[？?吗]\s*\Z"
-    r"|\A[^\n]*(?:[样示]例|范[例本文]|模板|格式|假[如设]|[比例]如|测试|去年)|勿[录登]|别[录登记]|不[用要]?[登录]|仅供"
-    "|改[期为到成在]|推迟|延期|顺延|提前到|取消|暂停|更正|撤销|作废|不对|错了|没开|未召?开|补充"
+    r"|(?:把(?:上面|这)|发给|帮我|你看|先别|催一下|通知大家)[^\n]*\s*\Z"
+    r"|\A[^\n]*(?:[样示]例|范[例本文]|模板|格式|假[如设]|[比例]如|测试|去年|仅供)|勿[录登]|别[录登记]|不[用要]?[登录]"
+    "|改[期为到在]|改成[^，。\n]{0,4}[0-9周天室楼]|推迟|延期|顺延|提前到|取消|暂停|暂不|不再|更正|撤销|作废|不对|错了|没开|未召?开|补充"
 )
 _A_NOTICE = phrase("通知|预告|邀请|议程|安排|各位|全体党员：")
+_IS_SET = phrase("[定拟将]于")
+_IS_REPORTED = phrase("应到.*实到")
 _MINUTES = phrase("记录|纪[要实]|登记表|简报|通报|小结|台账|动态|签到表|议定事项")
 _HAS_BEEN = phrase("[开讲上展行织]了")
 _COUNTS = phrase(r"^\d+$|[\d一二两三四五六七八九十][人名位]")
@@ -64,8 +68,9 @@ def paper(text: str, names: Collection[str], when_is: WhenIs) -> Paper | None:
     text = f"{headed[0]}\n{text[headed.end() :]}" if headed else text
     lines, entries = head_and_entries(lines_of(text, names), names)
     title = title_of(lines)
-    if title is None or _is_of_several(lines):
+    if title is None or _is_of_several(title.rest):
         return None
+    lines = list(title.rest)
     if not entries and _TO_SIGN_UP.search(title.words) and when_is(_its_day(title, lines)) is Lies.AHEAD:
         entries = on_leave([one.words for one in lines[1:]], names)
         return _of_a_list(title, lines[:1], entries, names, when_is) if entries else None
@@ -103,17 +108,19 @@ def _is_signed(line: Line) -> bool:
 
 
 def _its_day(title: Title, lines: Sequence[Line]) -> str:
-    told = (*_of(lines, Field.WHEN), title.words, *_of(lines, Field.PROSE))
-    return next(filter(None, map(day_in, told)), "")
+    told = (*_of(lines, Field.WHEN), title.words)
+    return next(filter(None, map(day_in, told)), "") or its_day(_of(lines, Field.PROSE))
 
 
 def _is_held(title: Title, lines: Sequence[Line], when_is: WhenIs) -> bool | None:
     """None where it has no form of a paper, or its title and its day do not agree."""
     lies = when_is(_its_day(title, lines))
-    is_a_form = sum(bool(one.label) or _is_signed(one) for one in lines[1:]) > 1
+    prose = "".join(_of(lines, Field.PROSE))
+    is_a_form = sum(bool(one.label) or one.is_numbered or _is_signed(one) for one in lines[1:]) > 1
+    is_a_form = is_a_form or (_IS_REPORTED.search(prose) is not None and any(one.label for one in lines))
     if _MINUTES.search(title.words) or any(one.field in _OF_ONE_THAT_WAS_HELD for one in lines):
         return True if lies is not Lies.AHEAD and (is_a_form or _MINUTES.search(title.words)) else None
-    if _A_NOTICE.search(title.words):
+    if _A_NOTICE.search(title.words) or _IS_SET.search(prose):
         return False if lies in (Lies.AHEAD, Lies.TODAY) else None
     if lies is Lies.TODAY and _HAS_BEEN.search(lines[0].words):
         lies = Lies.BEHIND
@@ -150,7 +157,7 @@ def _labelled(lines: Sequence[Line], names: Collection[str]) -> Iterator[str]:
     there = [one for one in lines if one.field is Field.THERE and one.words]
     listed = [name for one in there for name in names_in(one.words, names)]
     if listed and all(names_in(one.words, names) for one in there):
-        yield f"参加人员：{'、'.join(dict.fromkeys(listed))}"
+        yield f"{ROLL}{'、'.join(dict.fromkeys(listed))}"
     else:
         yield from (f"{one.label}：{one.words}" for one in there)
     yield from (f"列席：{words}" for words in _of(lines, Field.OBSERVERS) if _COUNTS.search(words))

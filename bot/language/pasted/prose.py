@@ -9,21 +9,21 @@ from bot.language.marking.dates import mark_dates
 from bot.language.marking.marks import DAY, LENGTH, TIME, Marks
 from bot.language.pasted.entries import Entry
 from bot.language.pasted.lines import names_in
-from bot.language.pasted.title import events_in
+from bot.language.pasted.title import day_in, events_in
 from bot.language.phrase import phrase
 
 _CLAUSE = phrase("(?:（[^）]*）|《[^》]*》|“[^”]*”|[^，。；！])+")
 _WHAT_IT_DEALS_WITH = phrase(
     "^(?:会[议上]|并|还|随后|最后|同时|集[中体]|大家|党员们|认真|重点|专题)*"
     "(?:传达|通报|研究|讨论|审议|部署|布置|听取|强调|要求|指出|决定|议定|征求|酝酿|商[量议]|观看|重温|学习?[了《]|对)"
-    "|^(?:下一步|下次|[会课][前后]|以上|另外?|特此|[要须]|不得|原则上|如|确有|无特殊)|^请(?![了个病事]?假)"
+    "|^(?:下一步|下次|[会课][前后]|以上|特此|[要须]|不得|原则上|如|确有|无特殊|根据|按照)|^请(?![了个病事]?假)"
 )
 _A_TOPIC = phrase(
-    "^(?:会[议上]|[并还先]|随后|集[中体]|认真|重点|专题|[0-9:]+ )*(?P<verb>传达(?:学习)?|通报|研究(?:部署)?|讨论|审议|听取|观看|学习|关于)了?"
-    "(?P<words>(?![后时完结期在由])[^，]{2,})"
+    "^(?:会[议上]|[并还先]|随后|党员们|集[中体]|认真|重点|专题|[0-9:]+ )*(?P<verb>传达(?:学习)?|通报|研究(?:部署)?|讨论|审议|听取|观看|参观|学习|关于)了?"
+    "(?P<words>(?![后时完结期在由]|笔记|材料)[^，]{2,})"
 )
 _WHO_LEADS = phrase(f"{away.CHAIR}|记录|主讲|授课|讲课|领学|[讲上]了?(?:廉政|专题)?党课")
-_WHERE = phrase("地点|[室厅馆楼庭]）?$|基地$|中心$|[在赴][^，]{2,}(?:召?开|举行|开展|举办)")
+_WHERE = phrase("地点|[室厅馆楼庭]）?$|(?:基地|中心|广场|社区)$|[在赴][^，]{2,}(?:召?开|举行|开展|举办)")
 _COUNTS = phrase("[应实]到|出[勤席]|到会")
 """Behind these 5/6 is no day."""
 _WHO_CAME = phrase(
@@ -52,6 +52,12 @@ def particulars(
         ):
             known |= times
             yield clause
+
+
+def its_day(sentences: Sequence[str]) -> str:
+    """Not that of the order which it follows."""
+    clauses = (one for words in sentences for one in _CLAUSE.findall(words))
+    return next((day for one in clauses if not _WHAT_IT_DEALS_WITH.search(one) and (day := day_in(one))), "")
 
 
 def dealt_with(sentences: Sequence[str]) -> Iterator[str]:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from bot.language.intents import SAID, SHOWN_FIRST, Intent, Reading, Slots, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said, reading
-from bot.language.pasted.paper import Lies, Paper, paper
+from bot.language.pasted.paper import ROLL, Lies, Paper, paper
 from bot.language.phrase import phrase
 from bot.language.slots.resolving import LONGEST, kept, without_outcome
 from bot.language.slots.topics import PARTY_WORK, take_topic
@@ -17,10 +17,12 @@ from bot.language.weighed import which
 SIGNED_UP = "signed up"
 """The kind of a list of who will come."""
 LONGEST_PLACE, LOOKED_AT = 30, 700
-Marked, Read = Callable[[str], Said], Callable[[str], Understanding]
+Marked = Callable[[str], Said]
+Read = Callable[[str], Understanding]
 MAY_BE_PASTED = phrase("\n|通知[】： ]|纪要|记录】|动态】|简报】")
 _COUNTED = (("应到", "due"), ("实到", "present"))
 """What the whole has, its frame must not lose."""
+_WHO_CAME = frozenset({"present", "leave", "absent"})
 _MAY_BE_A_MEETING = phrase("[会课学]|党日|评议")
 
 
@@ -44,11 +46,15 @@ class Pasted:
         return replace(self.understanding, readings=tuple(each))
 
 
-def as_pasted(text: str, names: Collection[str], marked: Marked, read: Read) -> Pasted | None:
-    """None where it is no paper, or a frame is not read as what it was made for."""
+def as_pasted(text: str, names: Collection[str], marked: Marked, read: Read, plainly: Read) -> Pasted | None:
+    """None where it is no paper, or a frame is not read as what it was made for. `plainly` knows of no papers."""
     found = paper(text[: 2 * LOOKED_AT], names, lambda day: _when_is(marked(day)) if day else None)
-    if found is None or must_not_enter(without_pictures(text)):
+    if found is None:
         return None
+    usual = plainly(text)
+    looks_secret = any(one.intent is Intent.REFUSE_SECRET for one in usual.readings)
+    if looks_secret and (found.intent is not Intent.PLAN_MEETING or must_not_enter(without_pictures(text))):
+        return None  # to the weights a notice looks like an official paper; of it only the frame is kept
     if not found.frames:
         return Pasted(text, "报名接龙", Understanding((Reading(Intent.OTHER, {"kind": SIGNED_UP}),)))
     each = [read(frame) for frame in found.frames]
@@ -56,7 +62,7 @@ def as_pasted(text: str, names: Collection[str], marked: Marked, read: Read) -> 
         return None
     if found.intent in (Intent.LOG_MEETING, Intent.PLAN_MEETING):
         meeting = _with_its_words(each[0].readings[0], found)
-        if any(words in text and slot not in meeting.slots for words, slot in _COUNTED):
+        if _has_lost_who_came(text, found, meeting, usual):
             return None
         asked = each[0].asked
         is_a_guess = asked is not None and any(one.readings for one in asked.choices)
@@ -69,6 +75,17 @@ def as_pasted(text: str, names: Collection[str], marked: Marked, read: Read) -> 
     if any(one.asked for one in each):
         return None
     return Pasted(text, "。".join(found.frames), Understanding(tuple(one.readings[0] for one in each)))
+
+
+def _has_lost_who_came(text: str, found: Paper, meeting: Reading, usual: Understanding) -> bool:
+    if any(words in text and slot not in meeting.slots for words, slot in _COUNTED):
+        return True
+    tells_nothing = _WHO_CAME.isdisjoint(meeting.slots) and ROLL not in found.frames[0]
+    return (
+        tells_nothing
+        and [one.intent for one in usual.readings] == [meeting.intent]
+        and not _WHO_CAME.isdisjoint(usual.readings[0].slots)
+    )
 
 
 def _when_is(day: Said) -> Lies | None:

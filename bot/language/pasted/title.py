@@ -21,7 +21,9 @@ _WHOSE = phrase(
 _HELD_AS_WELL = phrase(
     f"(?:召开|开了|举行|套开|开展|进行|[上讲听])了?(?:一[次堂场])?({EVENT})|(?:暨|合并|结合)({EVENT})[，。]?$"
 )
-_SIDE_BY_SIDE = phrase(f"^({EVENT})[： ]|{EVENT}[、和与及暨+]({EVENT})(?=连|一[起并块]|合|同时|$)")
+_SIDE_BY_SIDE = phrase(f"^({EVENT})[： （]|{EVENT}[、和与及暨+]({EVENT})(?=连|一[起并块]|合|同时|$)")
+_A_STAMP = phrase(r"20\d\d[\d年月日/.-]+ \d{1,2}:\d\d")
+"""When a note was written."""
 _NOT_NOW = phrase(
     "会前|下一?[步次周]|[将拟]|何时|计划|方案|准备|筹备|研究|讨论|商[量议定]|决定|议定|建议|要求|安排"
 )
@@ -29,11 +31,12 @@ _NOT_NOW = phrase(
 
 @dataclass(frozen=True, slots=True)
 class Title:
-    """`words`: the lines down to the one that names the meeting, where they are no sentences."""
+    """`words`: the lines down to the one that names the meeting, where they are no sentences. `rest`: all but a date above it."""
 
     event: Event
     whose: str
     words: str
+    rest: tuple[Line, ...]
 
     @property
     def name(self) -> str:
@@ -52,13 +55,19 @@ def title_of(lines: Sequence[Line]) -> Title | None:
         return None
     if any(one is not event for each in lines for one in _held_in(each)):
         return None
-    above = lines[: lines.index(line) + 1]
+    above = [
+        one
+        for one in lines[: lines.index(line)]
+        if not (day_in(line.words) and _A_STAMP.fullmatch(one.words))
+    ]
+    above.append(line)
     told = [one.words for one in above if one.field is Field.KIND or is_a_title(one)]
     told += [one.words for one in lines if one.field is Field.WHOSE]
     whose = dict.fromkeys(one for words in told for one in _WHOSE.findall(words))
     branch = next((one for one in whose if one.endswith("支部")), "")
     group = next((one for one in whose if one.endswith("组") and event is Event.GROUP_MEETING), "")
-    return Title(event, branch + group, " ".join(filter(None, told)))
+    rest = (*above, *lines[lines.index(line) + 1 :])
+    return Title(event, branch + group, " ".join(filter(None, told)), rest)
 
 
 def is_a_title(line: Line) -> bool:

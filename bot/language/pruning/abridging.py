@@ -7,6 +7,7 @@ from typing import NamedTuple
 from bot.language.choice.offering import CARDS, shall_i
 from bot.language.intents import WRITES, Asked, Intent, Understanding
 from bot.language.marking.said import Said
+from bot.language.pruning.slips import has_a_pair
 from bot.language.pruning.standing import Read
 from bot.language.slots.lengths import in_all
 from bot.language.weighed import cutting
@@ -38,7 +39,7 @@ def abridged(said: Said, as_said: Understanding, read: Read) -> Understanding:
         return as_said
     if _deeds(as_said) == [Intent.LOG_STUDY] and in_all(said) is not None:
         return as_said  # its lengths add up, so none of them is a slip
-    if said.has_a_framed_day():
+    if said.has_a_framed_day() or has_a_pair(said):
         return as_said
     table = shipped(cutting.CLAUSES)
     parts = [table.weighed(*cutting.of_a_clause(message, at)) for at in range(len(message.clauses))]

@@ -68,7 +68,6 @@ _OF_A_RECORD = phrase(
 )
 """There the old value tells which record is to be put right."""
 _A_PAIR = phrase(f"从{DAY}请假?到{DAY}|{ITEM}.*应到{NUMBER}人?，?实到{NUMBER}")
-"""Where he does not turn, these take the place of nothing."""
 _ONLY_STRESSES = phrase("(?:就?[按签记算写以登]这个.{0,2}|不好意思|抱歉|忙晕了)")
 
 
@@ -96,7 +95,7 @@ class Mended:
 
 def mended(said: Said, *, anyhow: bool = False) -> Mended | None:
     """`anyhow`: it is known that there is a slip, though no word tells of it."""
-    if said.has(_OF_A_RECORD) or (said.has(_A_PAIR) and not TURNS.search(said.text)):
+    if said.has(_OF_A_RECORD) or has_a_pair(said):
         return None
     mends = sorted((one for kind in _RUNS if (one := _mend(said, kind, anyhow))), key=lambda one: -one.old[0])
     if not mends:
@@ -120,6 +119,11 @@ def mended(said: Said, *, anyhow: bool = False) -> Mended | None:
         plain(said.text[turn:]),
         any(one.is_told for one in mends),
     )
+
+
+def has_a_pair(said: Said) -> bool:
+    """从25号请到30号; 应到14实到12: where he does not turn, neither takes the place of another value."""
+    return said.has(_A_PAIR) and not TURNS.search(said.text)
 
 
 def _what_follows(said: Said, end: int, head: str, slipped: list[str]) -> Iterator[str]:

@@ -84,7 +84,7 @@ _WHOSE = phrase(f"{NAME}(?=的?(?:请?假|补学)|的[准批]了，)")
 _HIS_DAY = phrase(f"^{NAME}(?:{DAY}|{ITEM})")
 """孙涛25号那个: a problem is not called by a person and a number."""
 _OF_MORE_TIME = phrase("^[^假]*延[^假]*$")
-_OF_LEAVE = phrase("假")
+_OF_LEAVE = phrase("(?<!不是)假")
 _WHY_MORE_TIME = phrase("^[^批准意]*假了?，[^假]*号[^假，]*同意延")
 """书记请了病假，7号同意延期"""
 _ON_CONDITION = phrase(

@@ -1,0 +1,102 @@
+"""However a paper is laid out, and whatever its agenda speaks of, it is of the one meeting in its title."""
+
+from datetime import datetime
+from itertools import product
+
+import pytest
+
+from bot.ground.clock import ZONE
+from bot.language.intents import Intent, Reading
+from bot.language.text.padding import closed_up
+from learning.examples import reader, roster
+
+THURSDAY = datetime(2026, 12, 17, 9, tzinfo=ZONE)
+KINDS = {"支委会": "committee_meeting", "党员大会": "branch_assembly", "组织生活会": "org_life_meeting"}
+LAYOUTS = (
+    "{label}：{words}",
+    "{number}、{label}：{words}",
+    "【{label}】{words}",
+    "{label}\t{words}",
+    "（{number}）{label}\n{words}",
+)
+AGENDAS = (
+    "研究12月主题党日方案",
+    "通报党费收缴情况",
+    "部署民主评议党员工作",
+    "与幸福社区结对共建事宜",
+    "商量下周党课安排",
+)
+
+
+def read(text: str, who: str = "李娜") -> tuple[Reading, ...]:
+    return reader().read(text, roster().named(who)[0], THURSDAY).readings
+
+
+def laid_out(title: str, layout: str, **fields: str) -> str:
+    each = zip("一二三四五", fields.items(), strict=False)
+    lines = (layout.format(number=number, label=label, words=words) for number, (label, words) in each)
+    return "\n".join([title, *lines, "第三党支部", "2026年12月17日"])
+
+
+@pytest.mark.parametrize(("kind", "layout"), list(product(KINDS, LAYOUTS)))
+def test_a_notice_plans_its_meeting_and_no_other(kind: str, layout: str) -> None:
+    for agenda in AGENDAS:
+        text = laid_out(f"关于召开{kind}的通知", layout, 时间="12月22日上午9:00", 地点="508室", 议题=agenda)
+        slots = {
+            "event": KINDS[kind],
+            "date": "2026-12-22",
+            "time": "09:00",
+            "place": "508室",
+            "topic": agenda,
+        }
+        assert read(text) == (Reading(Intent.PLAN_MEETING, slots),), text
+
+
+@pytest.mark.parametrize(("kind", "layout"), list(product(KINDS, LAYOUTS)))
+def test_minutes_log_their_meeting_and_nothing_that_it_dealt_with(kind: str, layout: str) -> None:
+    for agenda in AGENDAS:
+        text = laid_out(
+            f"{kind}记录", layout, 时间="12月14日", 应到="5人", 实到="4人", 请假="李　强（出差）", 议题=agenda
+        )
+        away = [{"name": "李强", "reason": "official_duty"}]
+        slots = {
+            "event": KINDS[kind],
+            "date": "2026-12-14",
+            "due": 5,
+            "present": 4,
+            "leave": away,
+            "topic": agenda,
+        }
+        assert read(text) == (Reading(Intent.LOG_MEETING, slots),), text
+
+
+@pytest.mark.parametrize("line", ["{}. {} {}", "{}、{}（{}）", "{}.{}——{}"])
+def test_on_a_list_each_has_his_own_reason(line: str) -> None:
+    said = (
+        ("张华", "参加"),
+        ("高翔", "去不了"),
+        ("孙涛", "开庭"),
+        ("王芳", "开庭，晚到"),
+        ("李强", "可能请假"),
+    )
+    text = "\n".join(["#接龙", "明天学习", *(line.format(at, *one) for at, one in enumerate(said, 1))])
+    assert [(one.intent, one.slots["name"], one.slots.get("reason")) for one in read(text)] == [
+        (Intent.LEAVE, "高翔", None),
+        (Intent.LEAVE, "孙涛", "official_duty"),
+    ]
+
+
+def test_two_meetings_stay_two() -> None:
+    text = "12月安排\n支委会 12月21日 9:00\n主题党日 12月24日 14:00"
+    assert [one.slots["event"] for one in read(text)] == ["committee_meeting", "theme_day"]
+
+
+def test_what_must_not_enter_is_refused_though_its_frame_would_not_have_it() -> None:
+    text = "支委会记录\n机密★\n时间：12月14日\n应到：5\n实到：5"
+    assert read(text) == (Reading(Intent.REFUSE_SECRET),)
+
+
+def test_only_a_name_is_closed_up() -> None:
+    names = {"张华", "李娜"}
+    assert closed_up("张　华　李　娜　时　间", names) == "张华　李娜　时　间"
+    assert closed_up("老张 华为的案子", names) == "老张 华为的案子"
