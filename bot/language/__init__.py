@@ -12,6 +12,7 @@ The rooms in the order in which a message passes them; each may know only those 
     pruning   read once more without what is taken back, only recalled, or left for later
     exactly   what is wanted, where an intent is too coarse to answer by
     context   words that lean on what was said before
+    pasted    notices, minutes and lists: by their layout, before all else; what they say is then read like any message
     figures, rulebook  questions that need no scene: those that compare numbers, and those that the standard answers
 
 `handbook` finds passages for a question; `weights` holds what `make reader` made.

@@ -19,7 +19,7 @@ _I = Intent
 
 
 @dataclass(frozen=True, slots=True)
-class Subject:
+class BroadSubject:
     """`words` must all be found. One `of_a_time` takes the time that is named, and else the year."""
 
     words: tuple[str, ...]
@@ -39,30 +39,30 @@ _SELDOM_THERE = {
 }
 """The answer says where the line was drawn."""
 _SUBJECTS = (
-    Subject(("否决", _WHICH), _I.QUERY_RULE, {"what": "veto", "branch": ALL, "each": True}),
-    Subject(
+    BroadSubject(("否决", _WHICH), _I.QUERY_RULE, {"what": "veto", "branch": ALL, "each": True}),
+    BroadSubject(
         ("(?:长期|经常|总是?|老是?|一直|连续.{0,4}|常年)(?:都?[不没未](?:参加|来|到)|缺[勤席课学])", "人|党员|同志|谁"),
         _I.QUERY_MISSING,
         _SELDOM_THERE,
         of_a_time=True,
     ),
-    Subject(("整改|问题", "[逾超]期|拖[得的着延]", _WHICH), _I.QUERY_ITEMS, {"branch": ALL, "state": "overdue"}),
-    Subject(("书记", "[讲上].?党课", f"们|都|{_WHICH}"), _I.QUERY_MISSING, {"what": "lecturing"}),
-    Subject(("平均.{0,4}分|得?分数?平均",), _I.QUERY_RANKING, {"mean": True}),
-    Subject(("(?:[没未]有?|不)被?扣过?分|一分.?没扣|满分", _WHICH, _A_BRANCH), _I.QUERY_RANKING, {"lost": 0}),
-    Subject(("[去上]年|往年", "进步|退步|保得?住|[降掉]星|下滑|星级.{0,2}[对比]"), _I.QUERY_RANKING, {"what": "falling"}),
-    Subject(("[评出有上](?:几|多少)[个家]?[三四五]星|[三四五]星.{0,4}(?:几|多少)[个家]",), _I.QUERY_RANKING, {"what": "star_counts"}),
-    Subject(
+    BroadSubject(("整改|问题", "[逾超]期|拖[得的着延]", _WHICH), _I.QUERY_ITEMS, {"branch": ALL, "state": "overdue"}),
+    BroadSubject(("书记", "[讲上].?党课", f"们|都|{_WHICH}"), _I.QUERY_MISSING, {"what": "lecturing"}),
+    BroadSubject(("平均.{0,4}分|得?分数?平均",), _I.QUERY_RANKING, {"mean": True}),
+    BroadSubject(("(?:[没未]有?|不)被?扣过?分|一分.?没扣|满分", _WHICH, _A_BRANCH), _I.QUERY_RANKING, {"lost": 0}),
+    BroadSubject(("[去上]年|往年", "进步|退步|保得?住|[降掉]星|下滑|星级.{0,2}[对比]"), _I.QUERY_RANKING, {"what": "falling"}),
+    BroadSubject(("[评出有上](?:几|多少)[个家]?[三四五]星|[三四五]星.{0,4}(?:几|多少)[个家]",), _I.QUERY_RANKING, {"what": "star_counts"}),
+    BroadSubject(
         ("短板|薄弱(?:环节|点|项|在)|弱项|哪[一]?[块项方].{0,2}最?[弱差]|(?:重点|该).{0,2}抓(?:什么|啥|哪)|容易出问题|容易[丢扣]分|扣分.*哪几?[项块]",),
         _I.QUERY_RANKING,
         {"what": "weak_everywhere"},
     ),
-    Subject(("[搞做抓干]得?最好|最好的|表扬|先进|典型|经验|标杆|亮点|差距", f"{_A_BRANCH}|亮点"), _I.QUERY_RANKING),
-    Subject(("盯紧?|该催|[要需].{0,2}(?:催|督促)", _WHICH, _A_BRANCH), _I.QUERY_MISSING, {"what": "behind"}),
-    Subject(("学习", f"风气|坚持|{_HOW}"), _I.QUERY_MISSING, {"what": "totals", "event": "friday_study"}, of_a_time=True),
-    Subject(("到会率|出勤率?|参加活动",), _I.QUERY_MISSING, {"what": "totals"}, of_a_time=True),
-    Subject(("述职|汇报|总结|讲话|报告", "数[据字]"), _I.QUERY_MISSING, {"what": "summary"}, of_a_time=True),
-    Subject(("各支部|党建|三会一课", _HOW), _I.QUERY_MISSING, {"what": "summary"}, of_a_time=True),
+    BroadSubject(("[搞做抓干]得?最好|最好的|表扬|先进|典型|经验|标杆|亮点|差距", f"{_A_BRANCH}|亮点"), _I.QUERY_RANKING),
+    BroadSubject(("盯紧?|该催|[要需].{0,2}(?:催|督促)", _WHICH, _A_BRANCH), _I.QUERY_MISSING, {"what": "behind"}),
+    BroadSubject(("学习", f"风气|坚持|{_HOW}"), _I.QUERY_MISSING, {"what": "totals", "event": "friday_study"}, of_a_time=True),
+    BroadSubject(("到会率|出勤率?|参加活动",), _I.QUERY_MISSING, {"what": "totals"}, of_a_time=True),
+    BroadSubject(("述职|汇报|总结|讲话|报告", "数[据字]"), _I.QUERY_MISSING, {"what": "summary"}, of_a_time=True),
+    BroadSubject(("各支部|党建|三会一课", _HOW), _I.QUERY_MISSING, {"what": "summary"}, of_a_time=True),
 )  # fmt: skip
 """The first that fits holds."""
 _PATTERNS = tuple(tuple(map(phrase, one.words)) for one in _SUBJECTS)
@@ -99,7 +99,7 @@ def is_of_all_in_so_many_words(words: str) -> bool:
     return _OF_ALL.search(words) is not None
 
 
-def _is_vague(said: Said, usual: Understanding, subject: Subject) -> bool:
+def _is_vague(said: Said, usual: Understanding, subject: BroadSubject) -> bool:
     """A guess, a shrug, an answer of his own branch, or the list that stands for any question about all."""
     (first, *others), asked = usual.readings, usual.asked
     if others or (first.intent in _STAYS and asked is None) or "kind" in first.slots:

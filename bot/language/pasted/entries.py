@@ -6,7 +6,7 @@ from enum import Enum, auto
 
 from bot.domain.activity import Reason
 from bot.language.marking import away
-from bot.language.pasted.lines import Field, Line
+from bot.language.pasted.lines import Field, PaperLine
 from bot.language.phrase import phrase
 
 
@@ -22,7 +22,7 @@ class Says(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class ListEntry:
     name: str
     words: str
 
@@ -58,16 +58,18 @@ _CLOSES_IT = phrase("(?:我?都?(?:同意|批)了|请批准|谢谢|(?:以上|一
 FEWEST = 2
 
 
-def head_and_entries(lines: Sequence[Line], names: Collection[str]) -> tuple[list[Line], list[Entry]]:
+def head_and_entries(
+    lines: Sequence[PaperLine], names: Collection[str]
+) -> tuple[list[PaperLine], list[ListEntry]]:
     """No entries where it is no such list, or one of them cannot be told."""
-    head: list[Line] = []
-    entries: list[Entry] = []
+    head: list[PaperLine] = []
+    entries: list[ListEntry] = []
     for line in lines:
         each = list(_entries_in(line, names)) if line.field is Field.PROSE else []
         if each:
             entries += each
         elif entries and _WHEN_HE_WROTE.fullmatch(entries[-1].words):
-            entries[-1] = Entry(entries[-1].name, line.words)
+            entries[-1] = ListEntry(entries[-1].name, line.words)
         elif entries and line.words and not _CLOSES_IT.fullmatch(line.words):
             return list(lines), []
         elif not entries and not _AN_EXAMPLE.match(line.words):
@@ -76,7 +78,7 @@ def head_and_entries(lines: Sequence[Line], names: Collection[str]) -> tuple[lis
     return (head, entries) if is_a_list else (list(lines), [])
 
 
-def _entries_in(line: Line, names: Collection[str]) -> Iterator[Entry]:
+def _entries_in(line: PaperLine, names: Collection[str]) -> Iterator[ListEntry]:
     """One, or a row of a sheet."""
     words = _OF_HIS_GROUP.sub("", line.words)
     row = [_entry(one, names) for one in _IN_A_ROW.findall(words)]
@@ -86,9 +88,9 @@ def _entries_in(line: Line, names: Collection[str]) -> Iterator[Entry]:
         yield one
 
 
-def _entry(words: str, names: Collection[str]) -> Entry | None:
+def _entry(words: str, names: Collection[str]) -> ListEntry | None:
     """By his whole name, or by a given name that is nobody else's."""
     whole = max((name for name in names if words.startswith(name)), key=len, default="")
     given = [name for name in names if len(name) == len("程冬梅") and words.startswith(name[1:])]
     name, called = (whole, whole) if whole or len(given) != 1 else (given[0], given[0][1:])
-    return Entry(name, words[len(called) :].removeprefix("同志").strip(" （）：，。-")) if name else None
+    return ListEntry(name, words[len(called) :].removeprefix("同志").strip(" （）：，。-")) if name else None

@@ -41,7 +41,7 @@ class Field(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class PaperLine:
     """`words` are without label and numbering."""
 
     field: Field
@@ -71,17 +71,17 @@ _LISTS = frozenset({Field.THERE, Field.LEAVE, Field.ABSENT, Field.LATE, Field.OB
 _GO_ON = frozenset({Field.AGENDA, Field.ASIDE})
 
 
-def lines_of(text: str, names: Collection[str]) -> list[Line]:
+def lines_of(text: str, names: Collection[str]) -> list[PaperLine]:
     """What stands under a heading, or goes on with a list of names, is of that."""
-    found: list[Line] = []
+    found: list[PaperLine] = []
     for line in (one for typed in text.splitlines() for one in _labelled(typed, names)):
-        last = found[-1] if found else Line(Field.PROSE, "")
+        last = found[-1] if found else PaperLine(Field.PROSE, "")
         if line.label or last.field is Field.PROSE:
             found.append(line)
         elif last.field in _GO_ON and (line.is_numbered or not last.words):
-            found.append(Line(last.field, line.words, is_numbered=line.is_numbered))
+            found.append(PaperLine(last.field, line.words, is_numbered=line.is_numbered))
         elif not last.words or (last.field in _LISTS and names_in(line.words, names)):
-            found[-1] = Line(last.field, "、".join(filter(None, (last.words, line.words))), last.label)
+            found[-1] = PaperLine(last.field, "、".join(filter(None, (last.words, line.words))), last.label)
         else:
             found.append(line)
     return found
@@ -93,7 +93,7 @@ def names_in(words: str, names: Collection[str]) -> list[str]:
     return each if all(one in names for one in each) else []
 
 
-def is_the_head_of_a_sheet(line: Line) -> bool:
+def is_the_head_of_a_sheet(line: PaperLine) -> bool:
     """日期 名称 应到 实到"""
     return (
         sum(_LABEL.fullmatch(one) is not None for one in re.split("[ |，]+", f"{line.label} {line.words}"))
@@ -101,7 +101,7 @@ def is_the_head_of_a_sheet(line: Line) -> bool:
     )
 
 
-def _labelled(typed: str, names: Collection[str]) -> Iterator[Line]:
+def _labelled(typed: str, names: Collection[str]) -> Iterator[PaperLine]:
     """主持：张华　记录：李娜 is two."""
     ticked = _CROSSED.sub("缺席", _TICKED.sub("到", _NOT_TICKED.sub("", typed)))
     words = clean(_as_a_form(ticked).translate(_PICTURED))
@@ -114,11 +114,11 @@ def _labelled(typed: str, names: Collection[str]) -> Iterator[Line]:
         speaker, colon, _ = part.partition("：")
         if label := _LABEL.match(part):
             told = part[label.end() :].strip(" ：；。")
-            yield Line(Field[str(label.lastgroup)], told, label[0].rstrip("： "), numbering is not None)
+            yield PaperLine(Field[str(label.lastgroup)], told, label[0].rstrip("： "), numbering is not None)
         elif colon and speaker in names and numbering is None:
-            yield Line(Field.ASIDE, part, speaker)
+            yield PaperLine(Field.ASIDE, part, speaker)
         else:
-            yield Line(Field.PROSE, part, is_numbered=numbering is not None)
+            yield PaperLine(Field.PROSE, part, is_numbered=numbering is not None)
 
 
 def _as_a_form(typed: str) -> str:

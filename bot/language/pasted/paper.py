@@ -8,8 +8,8 @@ from enum import Enum, auto
 
 from bot.language.intents import Intent
 from bot.language.marking.mood import forwarded
-from bot.language.pasted.entries import Entry, Says, head_and_entries
-from bot.language.pasted.lines import Field, Line, is_the_head_of_a_sheet, lines_of, names_in
+from bot.language.pasted.entries import ListEntry, Says, head_and_entries
+from bot.language.pasted.lines import Field, PaperLine, is_the_head_of_a_sheet, lines_of, names_in
 from bot.language.pasted.prose import dealt_with, its_day, on_leave, particulars
 from bot.language.pasted.title import Title, day_in, is_a_title, title_of
 from bot.language.phrase import phrase
@@ -39,7 +39,7 @@ class Paper:
 
 _HEADED = phrase("【[^】]{0,6}(?:通知|记录|纪要|动态|简报)】|[^，。]{2,16}(?:通知|纪要)[： ]")
 _IS_MORE_THAN_A_PAPER = phrase(
-    r"\A[^\n]{0,12}(?:通知(?:一下)?(?:大家|全体|各|他们)|转[告发]|群发|发给|提醒|告诉|导出|检查|问题|整改)|[？?吗]\s*\Z"
+    r"\A[^\n]{0,12}(?:通知(?:一下)?(?:大家|全体|各|他们)|转[告发]|群发|发给|提醒|告诉|导出|检查|问题|整改)|(?:[？?吗]|了没有?|[对行]不[对行]|[对是]吧)\s*\Z"
     r"|(?:把(?:上面|这)|发给|帮我|你看|先别|催一下|通知大家)[^\n]*\s*\Z"
     r"|\A[^\n]*(?:[样示]例|范[例本文]|模板|格式|假[如设]|[比例]如|测试|去年|仅供)|勿[录登]|别[录登记]|不[用要]?[登录]"
     "|改[期为到在]|改成[^，。\n]{0,4}[0-9周天室楼]|推迟|延期|顺延|提前到|取消|暂停|暂不|不再|更正|撤销|作废|不对|错了|没开|未召?开|补充"
@@ -80,11 +80,11 @@ def paper(text: str, names: Collection[str], when_is: WhenIs) -> Paper | None:
     return None if is_held is None else _of_a_meeting(title, lines, names, is_held=is_held)
 
 
-def _of(lines: Sequence[Line], field: Field) -> list[str]:
+def _of(lines: Sequence[PaperLine], field: Field) -> list[str]:
     return [one.words for one in lines if one.field is field and not _NOBODY.match(one.words)]
 
 
-def _is_of_several(lines: Sequence[Line]) -> bool:
+def _is_of_several(lines: Sequence[PaperLine]) -> bool:
     """Rows of a register; a plan of the month."""
     rows = [
         one
@@ -98,7 +98,7 @@ def _is_of_several(lines: Sequence[Line]) -> bool:
     return any(many > 1 for many in days.values()) or counts > 1 or len(_of(lines, Field.KIND)) > 1
 
 
-def _is_signed(line: Line) -> bool:
+def _is_signed(line: PaperLine) -> bool:
     """第三党支部 12月17日"""
     words = line.words.replace(day_in(line.words) or "\n", "")
     return (
@@ -107,12 +107,12 @@ def _is_signed(line: Line) -> bool:
     )
 
 
-def _its_day(title: Title, lines: Sequence[Line]) -> str:
+def _its_day(title: Title, lines: Sequence[PaperLine]) -> str:
     told = (*_of(lines, Field.WHEN), title.words)
     return next(filter(None, map(day_in, told)), "") or its_day(_of(lines, Field.PROSE))
 
 
-def _is_held(title: Title, lines: Sequence[Line], when_is: WhenIs) -> bool | None:
+def _is_held(title: Title, lines: Sequence[PaperLine], when_is: WhenIs) -> bool | None:
     """None where it has no form of a paper, or its title and its day do not agree."""
     lies = when_is(_its_day(title, lines))
     prose = "".join(_of(lines, Field.PROSE))
@@ -127,7 +127,9 @@ def _is_held(title: Title, lines: Sequence[Line], when_is: WhenIs) -> bool | Non
     return None if not is_a_form or lies in (None, Lies.TODAY) else lies is Lies.BEHIND
 
 
-def _of_a_meeting(title: Title, lines: Sequence[Line], names: Collection[str], *, is_held: bool) -> Paper:
+def _of_a_meeting(
+    title: Title, lines: Sequence[PaperLine], names: Collection[str], *, is_held: bool
+) -> Paper:
     when = " ".join(_of(lines, Field.WHEN))
     day = "" if day_in(when) else day_in(title.words)
     heads = [
@@ -151,7 +153,7 @@ def _of_a_meeting(title: Title, lines: Sequence[Line], names: Collection[str], *
     return Paper(intent, (frame,), place, tuple(topics), guests)
 
 
-def _labelled(lines: Sequence[Line], names: Collection[str]) -> Iterator[str]:
+def _labelled(lines: Sequence[PaperLine], names: Collection[str]) -> Iterator[str]:
     for field, label in _IN_THE_FRAME.items():
         yield from (f"{label}：{words}" for words in _of(lines, field))
     there = [one for one in lines if one.field is Field.THERE and one.words]
@@ -172,7 +174,11 @@ _AWAY = (Says.LEAVE, Says.ABSENT)
 
 
 def _of_a_list(
-    title: Title, head: Sequence[Line], entries: Sequence[Entry], names: Collection[str], when_is: WhenIs
+    title: Title,
+    head: Sequence[PaperLine],
+    entries: Sequence[ListEntry],
+    names: Collection[str],
+    when_is: WhenIs,
 ) -> Paper | None:
     words, day = "，".join(one.words for one in head), _its_day(title, head)
     lies, says = when_is(day), [one.says for one in entries]
@@ -196,15 +202,15 @@ def _of_a_list(
         return None
     if Says.NOTHING in says and _TO_SIGN_UP.search(words):
         return None  # who has signed up need not have come
-    labelled = [one for one in head if one.label] + [Line(Field.WHEN, day)] * (not _of(head, Field.WHEN))
+    labelled = [one for one in head if one.label] + [PaperLine(Field.WHEN, day)] * (not _of(head, Field.WHEN))
     return _of_a_meeting(title, [*labelled, *_as_lists(entries)], names, is_held=True)
 
 
-def _as_lists(entries: Sequence[Entry]) -> Iterator[Line]:
+def _as_lists(entries: Sequence[ListEntry]) -> Iterator[PaperLine]:
     came = [one.name for one in entries if one.says not in _AWAY]
-    yield Line(Field.THERE, "、".join(came), "参加人员")
-    yield Line(Field.LATE, "、".join(one.name for one in entries if one.says is Says.LATE), "迟到")
+    yield PaperLine(Field.THERE, "、".join(came), "参加人员")
+    yield PaperLine(Field.LATE, "、".join(one.name for one in entries if one.says is Says.LATE), "迟到")
     for one in entries:
         if one.says is Says.LEAVE:
-            yield Line(Field.LEAVE, f"{one.name}（{one.why}）" if one.why else one.name, "请假")
-    yield Line(Field.ABSENT, "、".join(one.name for one in entries if one.says is Says.ABSENT), "缺席")
+            yield PaperLine(Field.LEAVE, f"{one.name}（{one.why}）" if one.why else one.name, "请假")
+    yield PaperLine(Field.ABSENT, "、".join(one.name for one in entries if one.says is Says.ABSENT), "缺席")

@@ -7,7 +7,7 @@ from bot.domain.activity import Event
 from bot.language.marking import away
 from bot.language.marking.dates import mark_dates
 from bot.language.marking.marks import DAY, LENGTH, TIME, Marks
-from bot.language.pasted.entries import Entry
+from bot.language.pasted.entries import ListEntry
 from bot.language.pasted.lines import names_in
 from bot.language.pasted.title import day_in, events_in
 from bot.language.phrase import phrase
@@ -67,11 +67,11 @@ def dealt_with(sentences: Sequence[str]) -> Iterator[str]:
             yield found["verb"].removeprefix("关于") + found["words"]
 
 
-def on_leave(sentences: Sequence[str], names: Collection[str]) -> list[Entry]:
+def on_leave(sentences: Sequence[str], names: Collection[str]) -> list[ListEntry]:
     """…参加，孙涛、高翔请假; nobody where a word of leave is left over."""
     clauses = [one for words in sentences for one in _CLAUSE.findall(words) if "假" in one]
     each = [names_in(one.removesuffix("请假"), names) for one in clauses]
-    return [Entry(name, "请假") for listed in each for name in listed] if all(each) else []
+    return [ListEntry(name, "请假") for listed in each for name in listed] if all(each) else []
 
 
 def _kinds_of_time(words: str) -> set[str]:

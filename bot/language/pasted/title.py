@@ -8,7 +8,7 @@ from bot.domain.activity import EVENT_NAMES, Event
 from bot.language.marking.dates import mark_dates
 from bot.language.marking.events import mark_events
 from bot.language.marking.marks import DAY, EVENT, Marks
-from bot.language.pasted.lines import Field, Line
+from bot.language.pasted.lines import Field, PaperLine
 from bot.language.phrase import phrase
 
 HEAD, LONGEST = 3, 32
@@ -36,14 +36,14 @@ class Title:
     event: Event
     whose: str
     words: str
-    rest: tuple[Line, ...]
+    rest: tuple[PaperLine, ...]
 
     @property
     def name(self) -> str:
         return f"{self.whose}{EVENT_NAMES[self.event]}"
 
 
-def title_of(lines: Sequence[Line]) -> Title | None:
+def title_of(lines: Sequence[PaperLine]) -> Title | None:
     """None where it is of no meeting of ours, or of several."""
     head = [one for one in lines[:HEAD] if one.field in (Field.PROSE, Field.TOPIC)]
     naming = [*(one for one in lines if one.field is Field.KIND), *head]
@@ -70,7 +70,7 @@ def title_of(lines: Sequence[Line]) -> Title | None:
     return Title(event, branch + group, " ".join(filter(None, told)), rest)
 
 
-def is_a_title(line: Line) -> bool:
+def is_a_title(line: PaperLine) -> bool:
     return line.field is Field.PROSE and len(line.words) <= LONGEST and not re.search("[，。；]", line.words)
 
 
@@ -92,7 +92,7 @@ def day_in(words: str) -> str:
     return marks.plain(found[0]) if found else ""
 
 
-def _held_in(line: Line) -> list[Event]:
+def _held_in(line: PaperLine) -> list[Event]:
     """会后召开支委会; 3. 书记讲党课"""
     if line.field not in (Field.PROSE, Field.AGENDA, Field.TOPIC):
         return []
