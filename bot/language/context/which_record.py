@@ -28,7 +28,7 @@ class Entered(Enum):
     LEAVE = "请的假|请假|(?<![作造虚])假条?"
     TALK = "谈心谈话|谈[心话的]"
     ALONE = "自学|自己学"
-    SERVICE = "志愿(?:服务|活动)?|法律咨询"
+    SERVICE = "志愿(?:服务|活动)?"
     PAIRING = "(?:结对)?共建(?:活动)?"
     MICRO_LECTURE = "微党课"
     TRAINING = "培训(?=登记|记录|学时|[那这].?[条个次]|[也都]?$)"

@@ -10,6 +10,7 @@ from bot.domain.figures import Across, Quantity
 from bot.language.exactly.overseeing import time_reported_on
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.branches import ALL, OWN
+from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, NAME
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
@@ -62,17 +63,19 @@ _SUBJECTS = (
     BroadSubject(("学习", f"风气|坚持|{_HOW}"), _I.QUERY_MISSING, {"what": "totals", "event": "friday_study"}, of_a_time=True),
     BroadSubject(("到会率|出勤率?|参加活动",), _I.QUERY_MISSING, {"what": "totals"}, of_a_time=True),
     BroadSubject(("述职|汇报|总结|讲话|报告", "数[据字]"), _I.QUERY_MISSING, {"what": "summary"}, of_a_time=True),
-    BroadSubject(("各支部|党建|三会一课", _HOW), _I.QUERY_MISSING, {"what": "summary"}, of_a_time=True),
+    BroadSubject(("各支部|党建|三会一课", "[抓干做搞]得|完成得|落实|面上|[总整]体|正常开|情况汇总"), _I.QUERY_MISSING, {"what": "summary"}, of_a_time=True),
 )  # fmt: skip
 """The first that fits holds."""
 _PATTERNS = tuple(tuple(map(phrase, one.words)) for one in _SUBJECTS)
 _OF_A_RULE = phrase(
-    "标准|规定|条件|要求|名额|[怎咋]么?[算计办弄处]|如何[算计处]|意思|什么[是叫]|会不会|[扣得加](?:几|多少)|算不算|[要用]不[要用]|可不可以|可以[^，。]*吗|影响[评得]|才[能算]"
+    "标准|规定|条件|要求|名额|[怎咋]么?[算计办弄处]|如何[算计处]|意思|什么[是叫]|会不会|[扣得加](?:几|多少)|算不算|[要用]不[要用]|可不可以|可以[^，。]*吗|影响[评得]|才[能算]|哪些情[形况]|要达到|算[^，。]{0,4}吗|如何开展|样?[写做]$|催一|提醒|通知"
 )
-_OF_SOME = phrase("[我咱]们?的?(?:支部|庭|组)|本支部|我(?:自己|本人|的|[今这上])|[他她]们?|[这那该]个?支部")
+_OF_SOME = phrase(
+    "[我咱]们?的?(?:支部|庭|组)|本支部|(?<![给帮])我(?![们院]|[要想该怎]|[点说讲])|[他她]们?|[这那该]个?支部"
+)
 _OF_ALL = phrase("全院|机关|各支部|各家|哪[个些几]+支部|[哪几]家|的支部|院里|书记们")
 _SAYS_LITTLE = frozenset({"branch", "period", "topic", "year"})
-_OF_ONE_BRANCH = frozenset({_I.QUERY_STANDING, _I.QUERY_GAP, _I.QUERY_OWN})
+_OF_ONE_BRANCH = frozenset({_I.QUERY_STANDING, _I.QUERY_GAP})
 _STAYS = WRITES | {_I.EXPORT, _I.REFUSE_SECRET, _I.CONFIRM, _I.CANCEL}
 
 
@@ -107,6 +110,9 @@ def _is_vague(said: Said, usual: Understanding, subject: BroadSubject) -> bool:
     if not said.puts_a_question and not _WANTS_IT.search(said.words):
         return False
     what = first.slots.get("what")
+    is_ahead = (said.glance(Tense.FUTURE) or said.today) > said.today
+    if first.intent is _I.QUERY_OWN or (subject.of_a_time and is_ahead):
+        return False
     is_a_guess = asked is not None or (
         usual.sure is not Sure.QUITE and (what is None or not subject.of_a_time)
     )

@@ -38,11 +38,12 @@ class ListEntry:
 
 _WORDS = (
     (phrase("^$"), Says.NOTHING),
-    (phrase("待定|[可或]能(?!晚|迟)|[不没]一?定|再[看说]|尽量|争取|不确定|[吗？]|不用?请假|销假"), Says.NOT_SURE),
-    (phrase("^(?!.*[没未再要]).*(?:已经?[补自]|补[学课]?[完过好了]|[学看]完)"), Says.MADE_UP),
+    (phrase("批|准[了假]|同意|到[0-9下周]|[两三四一半0-9](?:天|周|个月)"), Says.SOMETHING_ELSE),
+    (phrase("待定|[可或]能(?!晚|迟)|[不没]一?定|再[看说]|尽量|争取|不确定|[吗？]|不用?请[假了]|销假"), Says.NOT_SURE),
+    (phrase("^(?!.*[没未再要下明后周打准]).*(?:已经?[补自]|补[学课]?[完过好了]|[学看]完)"), Says.MADE_UP),
     (phrase(away.LATE), Says.LATE),
     (phrase(f"{away.LEAVE}|^假$|[来去到加]不[了成]|不能(?:参加|[来去到])|无法参加"), Says.LEAVE),
-    (phrase("^(?!.*[不没未]).*(?:参加|^[已准按能]?时?[到来]了?$|^收到|^[+＋]1$|^出席$|^可以$|^1$|跟车|自驾|坐车)"), Says.COMES),
+    (phrase("^(?!.*[不没未]).*(?:参加|^[已准按能]?时?[到来]了?$|^收到|^[+＋]1$|^出席$|^可以$|^照常$|^1$|跟车|自驾|坐车)"), Says.COMES),
     (phrase(away.REASON), Says.LEAVE),
     (phrase(f"{away.ABSENT}|^缺$"), Says.ABSENT),
 )  # fmt: skip

@@ -28,13 +28,14 @@ WhenIs = Callable[[str], Lies | None]
 
 @dataclass(frozen=True, slots=True)
 class Paper:
-    """Each of its `frames` is one deed of that `intent`."""
+    """Each of its `frames` is one deed of that `intent`. Its free `sentences` may be matters of their own."""
 
     intent: Intent
     frames: tuple[str, ...] = ()
     place: str = ""
     topics: tuple[str, ...] = ()
     observers: int = 0
+    sentences: tuple[str, ...] = ()
 
 
 _HEADED = phrase("【[^】]{0,6}(?:通知|记录|纪要|动态|简报)】|[^，。]{2,16}(?:通知|纪要)[： ]")
@@ -45,6 +46,7 @@ _IS_MORE_THAN_A_PAPER = phrase(
     "|改[期为到在]|改成[^，。\n]{0,4}[0-9周天室楼]|推迟|延期|顺延|提前到|取消|暂停|暂不|不再|更正|撤销|作废|不对|错了|没开|未召?开|补充"
 )
 _A_NOTICE = phrase("通知|预告|邀请|议程|安排|各位|全体党员：")
+_OF_ANOTHER_RECORD = phrase("谈[心话]|心得|志愿|请假条|申请|补签$")
 _IS_SET = phrase("[定拟将]于")
 _IS_REPORTED = phrase("应到.*实到")
 _MINUTES = phrase("记录|纪[要实]|登记表|简报|通报|小结|台账|动态|签到表|议定事项")
@@ -68,7 +70,7 @@ def paper(text: str, names: Collection[str], when_is: WhenIs) -> Paper | None:
     text = f"{headed[0]}\n{text[headed.end() :]}" if headed else text
     lines, entries = head_and_entries(lines_of(text, names), names)
     title = title_of(lines)
-    if title is None or _is_of_several(title.rest):
+    if title is None or _OF_ANOTHER_RECORD.search(title.words) or _is_of_several(title.rest):
         return None
     lines = list(title.rest)
     if not entries and _TO_SIGN_UP.search(title.words) and when_is(_its_day(title, lines)) is Lies.AHEAD:
@@ -150,7 +152,7 @@ def _of_a_meeting(
     listed = (words for words in _of(lines, Field.OBSERVERS) if is_held and not _COUNTS.search(words))
     guests = sum(len(names_in(words, names) or re.split("[、，]", words)) for words in listed)
     intent = Intent.LOG_MEETING if is_held else Intent.PLAN_MEETING
-    return Paper(intent, (frame,), place, tuple(topics), guests)
+    return Paper(intent, (frame,), place, tuple(topics), guests, tuple(prose))
 
 
 def _labelled(lines: Sequence[PaperLine], names: Collection[str]) -> Iterator[str]:
@@ -168,9 +170,14 @@ def _labelled(lines: Sequence[PaperLine], names: Collection[str]) -> Iterator[st
             yield f"{one.label}：{'、'.join(names_in(one.words, names)) or one.words}"
 
 
-_OF_LEAVE, _OF_MAKING_UP = phrase("请假"), phrase("补[学课]")
 _TO_SIGN_UP = phrase("报名(?!了)|请假|能否?参加|要参加")
+_OF_WHO_WILL_COME = phrase("^(?!.*[不没未缺]).*(?:接龙|报名|参加)")
+_OF_LEAVE = phrase("^(?!.*(?:批|(?<!不能)参加)).*请假")
+_OF_WHO_CAME = phrase("^(?!.*(?:[不没未缺漏迟假差庭谈]|发言|补签(?!到表))).*(?:签到|考勤|出勤|接龙|到场)")
+_OF_WHO_MADE_UP = phrase("补[学课]完|已补")
 _AWAY = (Says.LEAVE, Says.ABSENT)
+FEWEST_AT_A_MEETING = 4
+"""A shorter list picks some out."""
 
 
 def _of_a_list(
@@ -180,25 +187,17 @@ def _of_a_list(
     names: Collection[str],
     when_is: WhenIs,
 ) -> Paper | None:
+    """Only where its heading says of whom it is a list."""
     words, day = "，".join(one.words for one in head), _its_day(title, head)
-    lies, says = when_is(day), [one.says for one in entries]
-    if lies is None:
-        return None
-    if _OF_MAKING_UP.search(words):
-        done = [one for one in entries if one.says in (Says.MADE_UP, Says.NOTHING)]
-        frames = tuple(f"{one.name}已补学{day}的{title.name}" for one in done)
-        return Paper(Intent.MAKE_UP, frames) if frames and lies is Lies.BEHIND else None
-    is_of_leave = _OF_LEAVE.search(words) is not None and Says.COMES not in says and "参加" not in words
+    lies, says = when_is(day), {one.says for one in entries}
     if lies is Lies.AHEAD or (lies is Lies.TODAY and _TO_SIGN_UP.search(words)):
-        if Says.SOMETHING_ELSE in says and not is_of_leave:
-            return None
-        away = (*_AWAY, Says.NOTHING, Says.SOMETHING_ELSE) if is_of_leave else _AWAY
-        each = (one for one in entries if one.says in away)
-        frames = tuple(f"{one.name}{day}{title.name}请假{f'，{one.why}' * bool(one.why)}" for one in each)
-        return Paper(Intent.LEAVE if frames else Intent.OTHER, frames)
-    if not set(says) <= {Says.NOTHING, Says.COMES, Says.LATE, *_AWAY} or re.search(
-        "假|缺|[没未][来到参]", words
-    ):
+        return _of_those_to_come(words, f"{day}{title.name}", entries)
+    if lies is Lies.BEHIND and re.search("补[学课]", words):
+        done = (Says.MADE_UP, *[Says.NOTHING] * bool(_OF_WHO_MADE_UP.search(words)))
+        frames = tuple(f"{one.name}已补学{day}的{title.name}" for one in entries if one.says in done)
+        return Paper(Intent.MAKE_UP, frames) if frames else None
+    is_a_roll = lies is not None and _OF_WHO_CAME.search(words) and len(entries) >= FEWEST_AT_A_MEETING
+    if not is_a_roll or not says <= {Says.NOTHING, Says.COMES, Says.LATE, *_AWAY}:
         return None
     if Says.NOTHING in says and _TO_SIGN_UP.search(words):
         return None  # who has signed up need not have come
@@ -206,8 +205,19 @@ def _of_a_list(
     return _of_a_meeting(title, [*labelled, *_as_lists(entries)], names, is_held=True)
 
 
+def _of_those_to_come(heading: str, session: str, entries: Sequence[ListEntry]) -> Paper | None:
+    says = {one.says for one in entries}
+    is_of_leave = _OF_LEAVE.search(heading) is not None
+    is_plain = is_of_leave or _OF_WHO_WILL_COME.search(heading) or Says.NOTHING not in says
+    if not is_plain or Says.SOMETHING_ELSE in says:
+        return None
+    away = (one for one in entries if one.says in (*_AWAY, *[Says.NOTHING] * is_of_leave))
+    frames = tuple(f"{one.name}{session}请假{f'，{one.why}' * bool(one.why)}" for one in away)
+    return Paper(Intent.LEAVE if frames else Intent.OTHER, frames)
+
+
 def _as_lists(entries: Sequence[ListEntry]) -> Iterator[PaperLine]:
-    came = [one.name for one in entries if one.says not in _AWAY]
+    came = [one.name for one in entries if one.says not in (*_AWAY, Says.LATE)]
     yield PaperLine(Field.THERE, "、".join(came), "参加人员")
     yield PaperLine(Field.LATE, "、".join(one.name for one in entries if one.says is Says.LATE), "迟到")
     for one in entries:

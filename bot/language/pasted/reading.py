@@ -10,19 +10,21 @@ from bot.language.pasted.paper import ROLL, Lies, Paper, paper
 from bot.language.phrase import phrase
 from bot.language.slots.resolving import LONGEST, kept, without_outcome
 from bot.language.slots.topics import PARTY_WORK, take_topic
-from bot.language.text.normalise import without_pictures
-from bot.language.text.secrecy import must_not_enter
 from bot.language.weighed import which
 
 SIGNED_UP = "signed up"
 """The kind of a list of who will come."""
-LONGEST_PLACE, LOOKED_AT = 30, 700
+LONGEST_PLACE, LOOKED_AT, MOST_SENTENCES = 30, 700, 6
 Marked = Callable[[str], Said]
 Read = Callable[[str], Understanding]
 MAY_BE_PASTED = phrase("\n|通知[】： ]|纪要|记录】|动态】|简报】")
 _COUNTED = (("应到", "due"), ("实到", "present"))
 """What the whole has, its frame must not lose."""
 _WHO_CAME = frozenset({"present", "leave", "absent"})
+_OF_THE_MEETING = frozenset({Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.CHECK_IN, Intent.OTHER})
+_OF_A_CASE = phrase(
+    r"[机绝秘涉保]密|某|[原被]告|当事人|合议|量刑|[拟改]判|[民刑行执][初终再申]\d|(?<![方预提议档草答教办立结备以])案(?![例件款卷])"
+)
 _MAY_BE_A_MEETING = phrase("[会课学]|党日|评议")
 
 
@@ -52,9 +54,8 @@ def as_pasted(text: str, names: Collection[str], marked: Marked, read: Read, pla
     if found is None:
         return None
     usual = plainly(text)
-    looks_secret = any(one.intent is Intent.REFUSE_SECRET for one in usual.readings)
-    if looks_secret and (found.intent is not Intent.PLAN_MEETING or must_not_enter(without_pictures(text))):
-        return None  # to the weights a notice looks like an official paper; of it only the frame is kept
+    if _may_be_secret(found, usual) or _has_another_matter(found, usual, plainly):
+        return None
     if not found.frames:
         return Pasted(text, "报名接龙", Understanding((Reading(Intent.OTHER, {"kind": SIGNED_UP}),)))
     each = [read(frame) for frame in found.frames]
@@ -62,7 +63,7 @@ def as_pasted(text: str, names: Collection[str], marked: Marked, read: Read, pla
         return None
     if found.intent in (Intent.LOG_MEETING, Intent.PLAN_MEETING):
         meeting = _with_its_words(each[0].readings[0], found)
-        if _has_lost_who_came(text, found, meeting, usual):
+        if _tells_too_little(found, meeting) or _has_lost_who_came(text, found, meeting, usual):
             return None
         asked = each[0].asked
         is_a_guess = asked is not None and any(one.readings for one in asked.choices)
@@ -75,6 +76,24 @@ def as_pasted(text: str, names: Collection[str], marked: Marked, read: Read, pla
     if any(one.asked for one in each):
         return None
     return Pasted(text, "。".join(found.frames), Understanding(tuple(one.readings[0] for one in each)))
+
+
+def _may_be_secret(found: Paper, usual: Understanding) -> bool:
+    """Topics are kept as they are written: never one that tells of a case."""
+    is_refused = any(one.intent is Intent.REFUSE_SECRET for one in usual.readings)
+    return is_refused or any(_OF_A_CASE.search(one) for one in found.topics)
+
+
+def _has_another_matter(found: Paper, usual: Understanding, plainly: Read) -> bool:
+    """3. 我昨晚还自学了党章: it is read in the whole, and in a sentence by itself."""
+    others = {one.intent for one in usual.readings} - _OF_THE_MEETING
+    sentences = found.sentences[:MOST_SENTENCES] if others else ()
+    return any(one.intent in others for words in sentences for one in plainly(words).readings)
+
+
+def _tells_too_little(found: Paper, meeting: Reading) -> bool:
+    """支委会记录 over 给我看下; 各位党员 over 明天学习请带笔记本."""
+    return ROLL not in found.frames[0] and meeting.slots.keys() <= {"event", "date", "group", "branch"}
 
 
 def _has_lost_who_came(text: str, found: Paper, meeting: Reading, usual: Understanding) -> bool:

@@ -330,7 +330,7 @@ def talk(said: Said) -> list[Reading]:
     people = _names(said.part(_NOT_YET.sub("", _ONLY_WITH.split(_SPOKEN_OF.sub("谈了", said.text))[-1])))
     not_held = {one.name for found in _CAME_TO_NOTHING.findall(said.text) for one in said.named(found)}
     people = [name for name in people or () if name not in not_held] or None
-    at_last = TALKED_AT_LAST.search(said.text)
+    at_last = TALKED_AT_LAST.search(said.text) if len(re.findall(NAME, said.text)) == 1 else None
     day = said.today if _is_of_just_now(said) else _done_on(said.part(at_last[0]) if at_last else said)
     if not people:
         said.ask(_with_whom())

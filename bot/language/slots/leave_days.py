@@ -10,6 +10,7 @@ from bot.language.marking.times import Length
 from bot.language.phrase import phrase
 from bot.language.slots.leave_words import asks_leave
 from bot.language.slots.lengths import HAS_LASTED
+from bot.language.slots.no_strays import ASKS_UNTIL
 
 JUST_BEGUN = 7
 """Days: a stretch that began so lately and is not over is not one of next month."""
@@ -38,7 +39,6 @@ _FIRST_TO_LAST = phrase(
 """21号住院，23号手术，30号出院"""
 _AS_ON_A_FORM = phrase(f"(?:起|开始)[^\n]{{0,3}}：({DAY})\n(?:止|结束|截止)[^\n]{{0,3}}：({DAY})")
 _UNTIL = phrase(rf"(?<![排改挪定推调约])(?<!提前)(?:到|至)({DAY})")
-_ASKS_UNTIL = phrase(f"请假到({DAY})")
 _FROM = phrase(rf"({DAY})(?:{PART})?(?:开始|起(?!床))")
 _DAYS_OF_A_MONTH = phrase(rf"({NUMBER})号?(?:到|至|[-~—])({DAY})")
 _THAT_DAYS_SESSION = phrase(f"(?:{DAY}|{PART})(?:{PART}|的|那[个次场天]?)*(?:{EVENT}|会|活动)")
@@ -131,7 +131,7 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
         return {"from": last.replace(day=min(last.day, int(said.marks.value(found[1])))), "to": last}
     found = _UNTIL.search(said.text)
     begins = _FROM.search(said.text)
-    found = _ASKS_UNTIL.search(said.text) or found
+    found = ASKS_UNTIL.search(said.text) or found
     if found is not None and (begins is not None or len(list(said.values(DAY))) == 1 or _is_from_now(said)):
         first = said.resolve(said.marks.value(begins[1]), Tense.FUTURE) if begins is not None else said.today
         return {"from": first, "to": _after(said, said.marks.value(found[1]), first)}
@@ -177,7 +177,7 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
 
 def _is_from_now(said: Said) -> bool:
     """请假到27号，我弟后天也回: no day to come stands before it, on which it might begin."""
-    until = _ASKS_UNTIL.search(said.text)
+    until = ASKS_UNTIL.search(said.text)
     before = said.part(said.text[: until.start()]).values(DAY) if until else ()
     days = (one.on(said.today, Tense.FUTURE, said.calendar) for one in before)
     return until is not None and all(one is not None and one <= said.today for one in days)

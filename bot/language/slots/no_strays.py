@@ -1,7 +1,7 @@
 """Values that the grammar ties to the deed: whatever the weights say, none of them is a stray one [decision 185]."""
 
 from bot.language.intents import Intent
-from bot.language.marking.marks import DAY, EVENT, PART
+from bot.language.marking.marks import DAY, EVENT, NAME, PART
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TAKES_BACK
 from bot.language.phrase import phrase
@@ -16,18 +16,20 @@ _STUDIED_THEN = phrase(f"^({DAY})(?:自?学|看|读)了{DAY}")
 TALKED_AT_LAST = phrase(f"(?:[拖推挪改]到|按)({DAY})(?:{PART})?才?(?:[谈聊][成的了]|[记登算])")
 """原定周一谈，拖到周三才谈成"""
 _ASKS_FROM_THEN = phrase(f"从({DAY})请假?到{DAY}")
-_ENDS_IT = phrase(f"请假到({DAY})")
+ASKS_UNTIL = phrase(f"(?:^|[，。 ])我?[想要得]?请假到({DAY})")
 _TIED = {
     Intent.LOG_MEETING: (_HELD_AND_DISCUSSED,),
     Intent.LOG_STUDY: (_STUDIED_THEN,),
     Intent.LOG_TALK: (TALKED_AT_LAST,),
-    Intent.LEAVE: (_ASKS_FROM_THEN, _ENDS_IT),
+    Intent.LEAVE: (_ASKS_FROM_THEN, ASKS_UNTIL),
 }
 _HOLD_THOUGH_HE_TURNS = (_HELD_AND_DISCUSSED, _STUDIED_THEN)
 _FROM_TO = phrase(f"{DAY}[到至~-]{DAY}")
 
 
 def loses_what_is_tied(said: Said, sifted: Said, intent: Intent) -> bool:
+    if intent is Intent.LOG_TALK and len(list(said.values(NAME))) > 1:
+        return False  # each may have his day
     turns = TAKES_BACK.search(said.text) is not None
     ways = (one for one in _TIED.get(intent, ()) if not turns or one in _HOLD_THOUGH_HE_TURNS)
     if any((tied := one.search(said.text)) and tied[1] not in sifted.text for one in ways):
