@@ -21,7 +21,7 @@ LAYOUTS = (
 )
 AGENDAS = (
     "研究12月主题党日方案",
-    "通报党费收缴情况",
+    "商量党费收缴的事",
     "部署民主评议党员工作",
     "与幸福社区结对共建事宜",
     "商量下周党课安排",
@@ -30,6 +30,10 @@ AGENDAS = (
 
 def read(text: str, who: str = "李娜") -> tuple[Reading, ...]:
     return reader().read(text, roster().named(who)[0], THURSDAY).readings
+
+
+def is_a_paper(text: str) -> bool:
+    return reader().pasted(text, roster().named("李娜")[0], THURSDAY, reader().read) is not None
 
 
 def laid_out(title: str, layout: str, **fields: str) -> str:
@@ -94,6 +98,24 @@ def test_two_meetings_stay_two() -> None:
 def test_what_must_not_enter_is_refused_though_its_frame_would_not_have_it() -> None:
     text = "支委会记录\n机密★\n时间：12月14日\n应到：5\n实到：5"
     assert read(text) == (Reading(Intent.REFUSE_SECRET),)
+
+
+@pytest.mark.parametrize("agenda", ["传达机密级文件", "王某受贿案合议庭评议意见"])
+def test_an_agenda_that_tells_of_a_case_is_not_copied(agenda: str) -> None:
+    assert is_a_paper("支委会记录\n时间：12月16日\n应到5人，实到5人\n议题：学习党章")
+    assert not is_a_paper(f"支委会记录\n时间：12月16日\n应到5人，实到5人\n议题：{agenda}")
+
+
+def test_another_deed_is_not_swallowed() -> None:
+    found = read("明天周五学习安排\n我请假，去省院开会\n张华主持")
+    assert Intent.LEAVE in [one.intent for one in found]
+
+
+@pytest.mark.parametrize(
+    "heading", ["明天周五学习来不了的", "12月11日周五学习还没补学的", "昨天党员大会发言的"]
+)
+def test_a_list_is_of_what_its_heading_says(heading: str) -> None:
+    assert not is_a_paper(f"{heading}\n孙涛\n高翔\n王芳\n李强")
 
 
 def test_only_a_name_is_closed_up() -> None:

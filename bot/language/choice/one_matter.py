@@ -10,7 +10,7 @@ from bot.language.slots.activities import kind_named
 from bot.language.slots.lengths import in_all
 
 _TALKED = phrase("谈|聊|唠|交[流心]|沟通|[说讲]了|摆了|扯|谝|了解|征求|找")
-_STUDIED = phrase("[学看读听]|参加")
+_STUDIED = phrase("[学看读听]|参加|党[章史]|条例|精神|另外")
 _ONLY_URGES = phrase("(?:帮我|你|再)*(?:催|提醒)(?:(?!登记|另外|已)[^了过。；])*")
 _WITH_IT = phrase(f"{EVENT}也?一[块起并]儿?[办开搞]吧?。?$")
 _APART_FROM_IT = phrase(f"另外|此外|[还再]自学|又[学看读]|也[学看读]|{DAY}.*[，。； ].*{DAY}")

@@ -11,7 +11,7 @@ from bot.language.marking.mood import forwarded
 from bot.language.pasted.entries import ListEntry, Says, head_and_entries
 from bot.language.pasted.lines import Field, PaperLine, is_the_head_of_a_sheet, lines_of, names_in
 from bot.language.pasted.prose import dealt_with, its_day, on_leave, particulars
-from bot.language.pasted.title import Title, day_in, is_a_title, title_of
+from bot.language.pasted.title import Title, day_in, events_in, is_a_title, title_of
 from bot.language.phrase import phrase
 from bot.language.slots.resolving import items_of
 
@@ -151,8 +151,9 @@ def _of_a_meeting(
     topics = topics or list(dealt_with(prose))
     listed = (words for words in _of(lines, Field.OBSERVERS) if is_held and not _COUNTS.search(words))
     guests = sum(len(names_in(words, names) or re.split("[、，]", words)) for words in listed)
+    above = (one.words for one in heads if not events_in(one.words))
     intent = Intent.LOG_MEETING if is_held else Intent.PLAN_MEETING
-    return Paper(intent, (frame,), place, tuple(topics), guests, tuple(prose))
+    return Paper(intent, (frame,), place, tuple(topics), guests, (*above, *prose))
 
 
 def _labelled(lines: Sequence[PaperLine], names: Collection[str]) -> Iterator[str]:

@@ -23,7 +23,7 @@ _COUNTED = (("应到", "due"), ("实到", "present"))
 _WHO_CAME = frozenset({"present", "leave", "absent"})
 _OF_THE_MEETING = frozenset({Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.CHECK_IN, Intent.OTHER})
 _OF_A_CASE = phrase(
-    r"[机绝秘涉保]密|某|[原被]告|当事人|合议|量刑|[拟改]判|[民刑行执][初终再申]\d|(?<![方预提议档草答教办立结备以])案(?![例件款卷])"
+    r"[机绝秘涉保]密|内部|外传|某|[原被]告|当事人|合议|量刑|[拟改]判|[民刑行执][初终再申]\d|(?<![方预提议档草答教办立结备以])案(?![例件款卷])"
 )
 _MAY_BE_A_MEETING = phrase("[会课学]|党日|评议")
 

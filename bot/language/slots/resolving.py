@@ -80,7 +80,7 @@ _GOES_ON = phrase(
 )
 """What follows a decision and belongs to it: who does it, by when; and 二是 behind 一是."""
 _NEVER = phrase(
-    "(?<!自我)批评(?!和自我)|检讨|反省|剖析|处分|警告|记过|诫勉|违纪|违法|立案|举报|涉嫌|吵|[病癌]|住院|手术|怀孕|离婚|贫困|欠债|工资|身份证|不服|意见不一"
+    "(?<!自我)批评(?!和自我)|检讨|反省|剖析|处分|警告|记过|诫勉|违纪|违法|立案|举报|涉嫌|吵|[病癌]|抑郁|住院|手术|怀孕|离婚|贫困|欠债|工资|身份证|不服|意见不一"
 )
 """Held against persons, or of how they are and what they have."""
 _OF_A_RULE = phrase("纪律处分条例|政务处分法|批评与自我批评")
