@@ -122,3 +122,9 @@ def test_only_a_name_is_closed_up() -> None:
     names = {"张华", "李娜"}
     assert closed_up("张　华　李　娜　时　间", names) == "张华　李娜　时　间"
     assert closed_up("老张 华为的案子", names) == "老张 华为的案子"
+
+
+def test_nobody_on_a_long_roll_is_taken_for_away() -> None:
+    came = [one.name for one in roster().members("第三党支部", THURSDAY.date()) if one.name != "高翔"]
+    (meeting,) = read(f"12月11日周五学习签到名单\n{' '.join(came)}\n请假：高翔")
+    assert meeting.slots["leave"] == [{"name": "高翔"}]

@@ -67,6 +67,7 @@ _NOT_TICKED = phrase(r"[□☐] ?[^\s□☐☑√]+")
 """☑党员大会 □支委会"""
 _CELLS = phrase("[\t|｜]+")
 _BETWEEN_NAMES = phrase("同志|[、，；。 /]")
+_HEADS_A_ROLL = phrase("^(?!.*[不没未补漏]).*(?:签到|到[场会]|参[加会]|出席)(?:人员)?名单：?$")
 _LISTS = frozenset({Field.THERE, Field.LEAVE, Field.ABSENT, Field.LATE, Field.OBSERVERS})
 _GO_ON = frozenset({Field.AGENDA, Field.ASIDE})
 
@@ -76,7 +77,9 @@ def lines_of(text: str, names: Collection[str]) -> list[PaperLine]:
     found: list[PaperLine] = []
     for line in (one for typed in text.splitlines() for one in _labelled(typed, names)):
         last = found[-1] if found else PaperLine(Field.PROSE, "")
-        if line.label or last.field is Field.PROSE:
+        if _HEADS_A_ROLL.search(last.words) and not line.label and names_in(line.words, names)[2:]:
+            found.append(PaperLine(Field.THERE, line.words, "参加人员"))
+        elif line.label or last.field is Field.PROSE:
             found.append(line)
         elif last.field in _GO_ON and (line.is_numbered or not last.words):
             found.append(PaperLine(last.field, line.words, is_numbered=line.is_numbered))

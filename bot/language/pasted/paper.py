@@ -52,6 +52,7 @@ _IS_REPORTED = phrase("应到.*实到")
 _MINUTES = phrase("记录|纪[要实]|登记表|简报|通报|小结|台账|动态|签到表|议定事项")
 _HAS_BEEN = phrase("[开讲上展行织]了")
 _COUNTS = phrase(r"^\d+$|[\d一二两三四五六七八九十][人名位]")
+_ALL = phrase("(?:支部)?全(?:体(?:党员|支委|委员|同志)?|员)")
 _NOBODY = phrase("^(?:无|没有|0人?|-+)?$")
 _IN_THE_FRAME = {
     Field.CHAIR: "主持", Field.RECORDER: "记录", Field.LECTURER: "主讲", Field.DUE: "应到", Field.PRESENT: "实到", Field.LATE: "迟到",
@@ -134,6 +135,8 @@ def _of_a_meeting(
 ) -> Paper:
     when = " ".join(_of(lines, Field.WHEN))
     day = "" if day_in(when) else day_in(title.words)
+    behind_it = title.words.partition(day)[2] if day and not when else ""
+    when = when or behind_it * bool(re.search(r"\d:\d\d|点", behind_it))  # 党员大会 12月17日 8:30 五楼
     heads = [
         one for one in lines[:3] if is_a_title(one) and one.words in title.words and not day_in(one.words)
     ]
@@ -162,9 +165,10 @@ def _labelled(lines: Sequence[PaperLine], names: Collection[str]) -> Iterator[st
     there = [one for one in lines if one.field is Field.THERE and one.words]
     listed = [name for one in there for name in names_in(one.words, names)]
     if listed and all(names_in(one.words, names) for one in there):
-        yield f"{ROLL}{'、'.join(dict.fromkeys(listed))}"
+        if not _of(lines, Field.LEAVE) + _of(lines, Field.ABSENT):  # beside these a long row is misread
+            yield f"{ROLL}{'、'.join(dict.fromkeys(listed))}"
     else:
-        yield from (f"{one.label}：{one.words}" for one in there)
+        yield from ("全到" if _ALL.fullmatch(one.words) else f"{one.label}：{one.words}" for one in there)
     yield from (f"列席：{words}" for words in _of(lines, Field.OBSERVERS) if _COUNTS.search(words))
     for one in lines:
         if one.field in (Field.LEAVE, Field.ABSENT) and not _NOBODY.match(one.words):

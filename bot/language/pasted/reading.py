@@ -87,6 +87,7 @@ def _may_be_secret(found: Paper, usual: Understanding) -> bool:
 def _has_another_matter(found: Paper, usual: Understanding, plainly: Read) -> bool:
     """3. 我昨晚还自学了党章: it is read in the whole, and in a sentence by itself."""
     others = {one.intent for one in usual.readings} - _OF_THE_MEETING
+    others -= {Intent.NOTIFY} if found.intent is Intent.PLAN_MEETING else set()  # 请各位准时参加
     sentences = found.sentences[:MOST_SENTENCES] if others else ()
     return any(one.intent in others for words in sentences for one in plainly(words).readings)
 
