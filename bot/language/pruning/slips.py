@@ -67,7 +67,7 @@ _OF_A_RECORD = phrase(
     "(?:刚才|刚刚|上一?条|前面)(?:那条|[的登说发报记]|我[登说发报记])|登的|[登记写报]成|^更正"
 )
 """There the old value tells which record is to be put right."""
-_A_PAIR = phrase(f"从{DAY}请假?到{DAY}|{ITEM}.*应到{NUMBER}人?，?实到{NUMBER}")
+_A_PAIR = phrase(f"从{DAY}请假?到{DAY}(?!.*到{DAY})|{ITEM}.*应到{NUMBER}人?，?实到{NUMBER}")
 _ONLY_STRESSES = phrase("(?:就?[按签记算写以登]这个.{0,2}|不好意思|抱歉|忙晕了)")
 
 
