@@ -133,9 +133,7 @@ def meant(
     ]
     now = (today, f"{at:%H:%M}")
     fitting = [one for one in fitting if named or (one.held_on, one.starts_at or "24") > now]
-    fitting.sort(
-        key=lambda one: event is None and one.event is Event.FRIDAY_STUDY
-    )  # that is announced anyhow
+    fitting.sort(key=lambda one: one.event is Event.FRIDAY_STUDY)  # that is announced anyhow
     return next((one for one in fitting if (named or one.id) and permissions.may_log(by, one, today)), None)
 
 

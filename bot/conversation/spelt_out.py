@@ -140,7 +140,7 @@ def _by_its_place(heard: Heard, listener: Listener, work: Work) -> Heard:
 
 
 def _of_the_whole_house(heard: Heard, listener: Listener, work: Work) -> Heard:
-    """Of who leads all branches and none of his own, unless one has just been spoken of [decision 183]."""
+    """Who holds an office himself, or has just been shown one branch, has to say that he means all [decision 183]."""
     incoming, by = heard.incoming, heard.speaker
     if by is None or not permissions.may_rank(by) or incoming.tap or incoming.quoted or incoming.address.chat:
         return heard

@@ -292,10 +292,6 @@ class Roster:
     def all_names(self) -> tuple[str, ...]:
         return tuple(self._places)
 
-    @cached_property
-    def names(self) -> frozenset[str]:
-        return frozenset(self._places)
-
     def members(self, branch: str, day: date) -> list[Person]:
         """Everybody who belongs to the branch on a day."""
         return [person for person in self._at_home.get(branch, ()) if person.branch_on(day) == branch]

@@ -149,7 +149,7 @@ class Reader:
 
     def _as_no_letter(self, text: str, speaker: Person, at: datetime) -> str:
         """Its body, where that is a matter. In a verdict, who is named may be the one that it is of."""
-        text = each_in_full(closed_up(text, self._roster.names), speaker)
+        text = each_in_full(closed_up(text, self._names), speaker)
         impersonal = without_formulas(text)
         body = its_body(
             impersonal, speaker, at.date(), lambda: self._roster.members(speaker.branch, at.date())

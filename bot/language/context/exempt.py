@@ -6,7 +6,9 @@ from bot.language.phrase import phrase
 EXEMPTION = "exemption"
 _BY_ITS_NAME = phrase("免于参加|恢复(?:参加|正常参加|组织生活)")
 _IS_BACK = phrase("[休产病]假(?:已经?)?(?:结束|休完|满|回来)|休完[产病]?假|(?:已经|刚)(?:回来上班|返岗|复工)")
-_LEADS_TO_NO_MORE = phrase("^[^，。]*。?$|缺了|落下|[要用]不[要用]补|[要用]补|名册")
+_LEADS_TO_NO_MORE = phrase(
+    "^[^，。]*(?:[假班岗工满]|结束|休完|回来)[了啦。！]*$|缺了|落下|[要用]不[要用]补|[要用]补|名册"
+)
 """Else that she is back only leads to something."""
 _OF_SOMETHING_ELSE = phrase("[他她]|谁|哪些人|意思|[什啥]么?[叫是]|提醒")
 

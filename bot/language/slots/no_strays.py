@@ -15,13 +15,12 @@ _STUDIED_THEN = phrase(f"^({DAY})(?:自?学|看|读)了{DAY}")
 """昨天学了12月1日的评论: the second day is of the topic."""
 TALKED_AT_LAST = phrase(f"(?:[拖推挪改]到|按)({DAY})(?:{PART})?才?(?:[谈聊][成的了]|[记登算])")
 """原定周一谈，拖到周三才谈成"""
-_ASKS_FROM_THEN = phrase(f"从({DAY})请假?到{DAY}(?!.*到{DAY})")
 ASKS_UNTIL = phrase(f"(?:^|[，。 ])我?[想要得]?请假到({DAY})(?!.*到{DAY})")
 _TIED = {
     Intent.LOG_MEETING: (_HELD_AND_DISCUSSED,),
     Intent.LOG_STUDY: (_STUDIED_THEN,),
     Intent.LOG_TALK: (TALKED_AT_LAST,),
-    Intent.LEAVE: (_ASKS_FROM_THEN, ASKS_UNTIL),
+    Intent.LEAVE: (ASKS_UNTIL,),
 }
 _HOLD_THOUGH_HE_TURNS = (_HELD_AND_DISCUSSED, _STUDIED_THEN)
 _FROM_TO = phrase(f"{DAY}[到至~-]{DAY}")
