@@ -34,6 +34,8 @@ SETTLED_S = 20
 """By then reminders have been planned and standings computed."""
 EVENTS = ("党课", "主题党日", "支部党员大会", "组织生活会", "民主评议", "党建大讲堂", "党小组会")
 """Not 周五学习: on six days of seven that is answered with a question, and is no check-in."""
+APART = 8
+"""Likewise within a week of another session of its kind."""
 
 
 @dataclass
@@ -157,7 +159,7 @@ def letters(numbers: Iterator[int], amount: int) -> list[bytes]:
     for number in itertools.islice(numbers, amount):
         who, rest = number % (BRANCHES * EACH), number // (BRANCHES * EACH)
         day, event = divmod(rest, len(EVENTS))
-        words = "签到" if day == 0 else f"我参加了{day}天前的"
+        words = "签到" if day == 0 else f"我参加了{day * APART}天前的"
         text = f"签到 {EVENTS[event]}" if day == 0 else f"{words}{EVENTS[event]}"
         made.append(sealer.message(account(*divmod(who, EACH)), text, 10**12 + number, at))
     return made

@@ -39,7 +39,7 @@ def by_its_subject(message: Message, work: Work) -> Message:
     words, deed = clean(message.text) if is_typed and len(message.text) <= LONGEST else "", message.intent
     names_nothing = words_of.may_be_of_anything(words, deed)
     names_nobody = words_of.may_be_of_anybody(words, deed) and {"name", "names"}.isdisjoint(message.slots)
-    if not (names_nothing or names_nobody):
+    if not (names_nothing or (names_nobody and last_question.kept(message, work))):
         return message
     shown = _in_view(message, work)
     has_a_subject = words_of.answers_a_question(shown) or (names_nothing and replies.numbers_in(shown))

@@ -39,7 +39,7 @@ from bot.language.context.recalling import may_call_back
 from bot.language.context.repeating import likewise
 from bot.language.context.scored_again import may_go_on_scoring
 from bot.language.context.short_questions import whole
-from bot.language.context.short_way import speaks_for_itself
+from bot.language.context.short_way import is_bare, speaks_for_itself
 from bot.language.context.subject import catchwords
 from bot.language.context.subject.no_deed import only_wants_to_know
 from bot.language.context.subject.parts import is_a_lookup, is_read_as_another, leaves_something_out
@@ -71,7 +71,7 @@ class Sense:
     """What words mean, whoever of many alike says them.
 
     `goes_on`: perhaps with what was asked before. `only_asks`: as it is read, nothing of it writes.
-    `plain`: a check-in in a private chat, which takes the short way unless something waits.
+    `plain`: a check-in in a private chat, which takes the short way unless something waits; `bare`: the shortest.
     `halves`: it tells of a deed, and asks something. `meant`: he says what he had meant.
     `is_short`: a question of a few words, whose matter may be left out. `may_compare`: the figures asked for before.
     `is_partial`: a question that leaves out of what, whose or when it is, or is not plainly read as one.
@@ -82,6 +82,7 @@ class Sense:
     goes_on: bool = False
     only_asks: bool = False
     plain: bool = False
+    bare: bool = False
     halves: Halves | None = None
     meant: SetStraight | None = None
     is_short: bool = False
@@ -137,6 +138,10 @@ class Listener:
         if speaker is None or not text:
             return Heard(incoming, roster, speaker, text, NO_SENSE)
         reader = self.reader(roster)
+        is_typed_in_private = incoming.tap is None and not incoming.address.chat
+        known = self._refrains.get(alike(text, speaker, incoming.at)) if is_typed_in_private else None
+        if known is not None and known.bare:
+            return Heard(incoming, roster, speaker, text, known)
         text = text if speaker.offices else own_line(text, speaker.name)  # an officer reports the whole list
         if incoming.tap is None and (paper := reader.pasted(text, speaker, incoming.at, reader.closely)):
             return Heard(incoming, roster, speaker, paper.words, Sense(paper.for_a_card()), text)
@@ -147,14 +152,14 @@ class Listener:
             else _as_a_known_question(with_its_subject(point, speaker, roster), speaker, incoming, reader)
         )
         typed, text = text * (point != text), point
-        if incoming.tap is not None or incoming.address.chat:
+        if not is_typed_in_private:
             return Heard(incoming, roster, speaker, text, self._sense(incoming, speaker, text, reader), typed)
         said_by_many = alike(text, speaker, incoming.at)
         sense = self._refrains.get(said_by_many)
         if sense is None:
             sense = self._sense(incoming, speaker, text, reader)
             if _is_plain(sense, text, roster, speaker):
-                sense = Sense(sense.understanding, plain=True)
+                sense = Sense(sense.understanding, plain=True, bare=is_bare(text))
             if reader.remembers(said_by_many):
                 self._refrains[said_by_many] = sense
         return Heard(incoming, roster, speaker, text, sense, typed)

@@ -7,6 +7,7 @@ from bot.chat import Reply
 from bot.conversation import (
     in_a_group,
     last_look,
+    last_question,
     last_step,
     meanwhile,
     own_leave,
@@ -39,6 +40,14 @@ def each_answered(
     matters: Sequence[Message], work: Work
 ) -> list[tuple[Message, Reply | Proposal | Question]]:
     return [(one, handled(one, work) if len(matters) == 1 else _among_others(one, work)) for one in matters]
+
+
+def straight_to_it(check_in: Message, work: Work) -> Reply | None:
+    """Of bare words in a private chat. None where he may mean what he has just asked about, or has to be asked."""
+    if last_question.kept(check_in, work) is not None:
+        return None
+    answer = route_of(check_in, check_in.reading).handler(check_in, work)
+    return answer if isinstance(answer, Reply) else None
 
 
 def handled(message: Message, work: Work) -> Reply | Proposal | Question:

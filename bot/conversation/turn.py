@@ -71,6 +71,7 @@ from bot.conversation.second_try import or_rather
 from bot.conversation.settled import what_comes_of_it
 from bot.conversation.spelt_out import spelt_out
 from bot.conversation.those_shown import of_those_shown
+from bot.conversation.to_its_handler import straight_to_it
 from bot.conversation.to_what_waits import what_it_is_to_it
 from bot.domain.people import Person, Roster
 from bot.domain.refusal import NothingPending, NotOnRoster, Refusal
@@ -142,7 +143,8 @@ class Dialogue:
         try:
             if heard.sense.plain and waiting.current(message, work) is None:
                 with work.savepoint():
-                    return together(message, heard.sense.understanding.readings, work)
+                    done = straight_to_it(message, work) if heard.sense.bare else None
+                    return done or together(message, heard.sense.understanding.readings, work)
             bound = binding.answered(message, work)
             if bound is not None:
                 return bound

@@ -193,6 +193,7 @@ class Imports:
                 values["revision"] = keep(work, table, kind, id_, UNDONE) + 1
             work.connection.execute(update(table).where(table.c.id == id_).values(values))
             work.audit.note(f"{kind}_taken_back", f"{kind}:{id_}")
+        work.transaction.days.clear()
 
     def _earlier(self, kind: str, ids: Collection[int], at: datetime) -> Rows:
         """How those stood that the import changed. Versions that lived only during the import are marked as undone."""

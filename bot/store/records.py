@@ -24,6 +24,8 @@ if TYPE_CHECKING:
     from bot.store.work import Work
 
 STANDING = frozenset(State) - {State.REVOKED}
+REMEMBERED = 200
+"""So many look-ups a transaction keeps: one that goes through a whole province asks none of them twice."""
 
 _a, _m = activities.c, attendance.c
 _FIELDS = (
@@ -127,8 +129,14 @@ class Records:
     ) -> list[Activity]:
         """The activities of a branch from `first` to `last`, both included, by day and beginning."""
         statement, its_id = _between(frozenset(states), event), self._work.people.branch_id(branch)
+        days, asked = self._work.transaction.days, (statement, branch, first, last)
+        if asked in days:
+            return days[asked].copy()
         rows = statement(self._work.connection, branch=its_id, first=first, last=last)
-        return [self._activity(row) for row in rows]
+        found = [self._activity(row) for row in rows]
+        if len(days) < REMEMBERED:
+            days[asked] = found.copy()
+        return found
 
     def of_branches(
         self, branches: Collection[str], first: date, last: date, states: Collection[State]

@@ -21,8 +21,8 @@ class Transaction:
     """Number and hash of the last audit row of this transaction."""
     chained: list[Columns] = field(default_factory=list)
     """The audit rows themselves, and with them the chain's head, are written once for all, before the commit."""
-    days: dict[tuple[str, date], list[Activity]] = field(default_factory=dict)
-    """What stands for a branch on a day: thirty who sign in to one meeting read it once. Any change to a meeting clears it."""
+    days: dict[tuple[object, ...], list[Activity]] = field(default_factory=dict)
+    """What stands for a branch on some days: thirty who sign in to one meeting read it once. Any change to a meeting clears it."""
     asked_off: dict[tuple[str, date], set[int]] = field(default_factory=dict)
     """Likewise who of a branch has ever asked for leave of just that day. Any new leave clears it."""
 

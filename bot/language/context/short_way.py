@@ -2,6 +2,7 @@
 
 from operator import add
 
+from bot.domain.activity import EVENT_NAMES
 from bot.domain.people import Roster
 from bot.language.context.referring import may_point_back
 from bot.language.exactly.doubts import forgotten
@@ -12,6 +13,15 @@ from bot.language.phrase import phrase
 _OTHERS = phrase("[给帮替他她都们俩仨]|大家|[老小](?!组)[\u4e00-\u9fff]")
 _OF_AN_HOUR = phrase("[上下]午|早上|[0-9]点|都|均|[月年]|季度|[上下]个?(?:周|星期|礼拜)|节前|期间")
 """The day may have two meetings; or it is of several people, or of another time."""
+_SESSION = f"(?:{'|'.join(EVENT_NAMES.values())}|学习|周五学习日|党员大会|民主评议)"
+_BARE = phrase(
+    f"(?:签到[ ，]?{_SESSION}?|{_SESSION}[ ，]?签到|我参加了(?:[今昨]天|\\d\\d?天前)的{_SESSION})[。！]?"
+)
+
+
+def is_bare(text: str) -> bool:
+    """It has no word but the deed, its session and its day: no last look can find anything in it [decision 186]."""
+    return _BARE.fullmatch(text) is not None
 
 
 def speaks_for_itself(text: str, understanding: Understanding, roster: Roster, branch: str) -> bool:

@@ -74,7 +74,7 @@ def mentions_another(said: Said) -> bool:
 def _with_every_name(said: Said, people: Iterable[Person]) -> Said:
     """Of other branches, and given names."""
     text = said.text
-    for one in people:
+    for one in (one for one in people if one.name[-1] in said.text):
         given = split_name(one.name)[1] * (one.branch == said.speaker.branch)
         for words in (one.name, given, *pet_names(given)):
             if len(words) > 1 and words in text:

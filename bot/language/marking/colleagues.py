@@ -55,6 +55,7 @@ _DOES = phrase(
 )
 _DOUBLED_WORDS = "明天刚好常慢年人看说谈多高远早纷渐往每仅偏万通统家处时想试问学谢太妈爸哥姐平等一大小长深重满团平稳隐默悄星"
 """Twice, these are no pet name."""
+_NO_PET = SURNAMES | set("大小老")
 """What only a person does, or is listed with."""
 TITLES: dict[str, tuple[Office, ...]] = {
     "副书记": (Office.DEPUTY_SECRETARY,),
@@ -94,7 +95,7 @@ def pet_names(given: str) -> list[str]:
     last = given[-1:]
     doubled = [last * 2] if last not in _DOUBLED_WORDS and last * 2 != given else []
     return (
-        [*doubled, *([f"{last}姐", f"{last}哥"] if last not in SURNAMES | set("大小老") else [])]
+        [*doubled, *([f"{last}姐", f"{last}哥"] if last not in _NO_PET else [])]
         if last
         else []
     )
