@@ -64,12 +64,16 @@ def officers(message: Message, work: Work) -> Reply:
     if message.slots.get("branch") == ALL or len(message.slots.get("branches", ())) > 1:
         return _officers_of_each(message)
     people = sorted(_members(message), key=lambda one: one.group or 0)
-    lines = [
-        f"{_post(one, office)}：{one.name}"
-        for office in Office
-        for one in people
-        if office in one.offices_on(message.today)
+    held = [(one, office) for office in Office for one in people if office in one.offices_on(message.today)]
+    post, group = message.particulars.one_post, message.slots.get("group")
+    asked = [
+        (one, office)
+        for one, office in held
+        if post
+        and post in OFFICE_NAMES[office]
+        and (office is not Office.GROUP_LEADER or group in (None, one.group))
     ]
+    lines = [f"{_post(one, office)}：{one.name}" for one, office in asked or held]
     return Reply("\n".join([f"{branch_of(message).name}：", *(lines or ["名册里还没有登记职务。"])]))
 
 

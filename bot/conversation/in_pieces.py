@@ -41,6 +41,10 @@ def so_far(message: Message, work: Work) -> str:
     return "" if has_asked_since else kept.question
 
 
+def forget(message: Message, work: Work) -> None:
+    work.pending.drop(_place(message))
+
+
 @dataclass
 class Pieces:
     """A message, the words `before` it, and what `waits` as it comes; `are_joined` once they have been answered as one."""
@@ -89,7 +93,7 @@ class Pieces:
                 Pending(_place(message), "", words, [], "", message.at, message.at + IN_A_ROW)
             )
         else:
-            self.work.pending.drop(_place(message))
+            forget(message, self.work)
 
     def _what_goes_on(self, piece: str, reply: Reply) -> str:
         if not self.before or how_it_went.takes_the_place_of_another(reply.text):

@@ -62,21 +62,28 @@ def with_its_account(message: Message, as_usual: AsUsual, work: Work) -> tuple[P
     if not steps or wants_more or _is_as_read(steps, [one for one in usual if one not in beside]):
         return ()
     each = [
-        PartSaid(f"{one.slots['item']}号{told.step}", Understanding((shown_first(one),))) for one in steps
+        PartSaid(f"{wording.item_number(number_on(one))}{told.step}", Understanding((shown_first(one),)))
+        for one in steps
     ]
     return (*each, *(PartSaid(told.account, Understanding((shown_first(one),))) for one in beside))
 
 
 def _steps(message: Message, told: StepAndAccount) -> list[Reading]:
     """None where its own clause does not say for how long, or by whom."""
-    alone = message.reader.closely(f"{told.numbers[0]}号问题{told.step}", message.sender, message.at)
+    number = told.numbers[0] if told.numbers[0].isdecimal() else 1  # only its values are taken
+    alone = message.reader.closely(f"{number}号问题{told.step}", message.sender, message.at)
     deed, read = _DEEDS[told.kind], alone.readings[0]
     values = {name: read.slots[name] for name in _ITS_VALUES if name in read.slots and read.intent is deed}
     if told.kind in (KindOfStep.MORE_TIME, KindOfStep.GIVEN) and (not values or alone.asked is not None):
         return []
     is_no_measure = told.kind is KindOfStep.GIVEN and Cue.SPEAKER.is_in(told.account)
     return [
-        reading(deed, item=int(one), note=None if is_no_measure else told.account, **values)
+        reading(
+            deed,
+            item=int(one) if one.isdecimal() else {"number": one},
+            note=None if is_no_measure else told.account,
+            **values,
+        )
         for one in told.numbers
     ]
 

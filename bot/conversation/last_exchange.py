@@ -13,7 +13,7 @@ from bot.conversation.own_record import Revocable, last_own
 from bot.conversation.router import Message
 from bot.domain.activity import Reason
 from bot.language.context import replies
-from bot.language.context.of_last_week import its_stretch
+from bot.language.context.of_last_week import TENSES, its_stretch
 from bot.language.intents import Intent
 from bot.language.slots.nudging import owed_in
 from bot.language.weighed.sequels import Before
@@ -51,7 +51,7 @@ def remember(message: Message, reply: Reply, work: Work) -> None:
     asked_back = _has_asked_back(message, work) or replies.needs_no_leave(reply.text)
     if asked_back and _is_private(message):
         said = message.reader.marked(message.text, message.sender, message.at)
-        if message.intent is Intent.LOG_TALK and (stretch := its_stretch(said)):
+        if stretch := its_stretch(said):
             keep(message.address, stretch, message.at, work)  # no more of it than 上周
         return
     if asked_back or replies.refers_to_somebody(reply.text):
@@ -60,7 +60,8 @@ def remember(message: Message, reply: Reply, work: Work) -> None:
 
 def _has_asked_back(message: Message, work: Work) -> bool:
     """About a matter that has just been begun."""
-    asked = waiting.current(message, work) if message.intent in (*COMPLETED, Intent.LOG_ACTIVITY) else None
+    may_be = message.intent in (*COMPLETED, *TENSES)
+    asked = waiting.current(message, work) if may_be else None
     return asked is not None and not asked.shown and asked.asked_at == message.at
 
 
@@ -94,6 +95,10 @@ def keep(address: Address, words: str, at: datetime, work: Work) -> None:
     """For a quarter of an hour, so that they can be passed on."""
     if not address.chat and len(words) <= last_question.LONGEST:
         work.pending.put(Pending(_place(address), "", words, [], "", at, at + FRESH))
+
+
+def forget(message: Message, work: Work) -> None:
+    work.pending.drop(_place(message.address))
 
 
 def last_exchange(message: Message, work: Work) -> Exchange | None:

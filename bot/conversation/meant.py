@@ -49,7 +49,9 @@ def by_name(message: Message, alone: Understanding, work: Work) -> tuple[Message
     names = (
         next((names for names in _spoken_of(message, word, work) if word.fits(names)), None) if word else None
     )
-    if word is None or names is None or _is_his_own(message, alone, work):
+    if word is None or names is None:
+        return None
+    if not pronouns.has_words_for_him(said) and _is_his_own(message, alone, work):
         return None
     if message.sender.roles and [one.slots.get("what") for one in alone.readings] == ["members"]:
         return None  # 他们有多少党员 is of a branch

@@ -18,6 +18,8 @@ def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Wor
     if not message.sender.roles or not alone.readings or said.asks:
         return None
     first = alone.readings[0]
+    if of_the_office.is_for_all_branches(said, alone.readings):
+        return message.reader.closely(f"通知各支部：{message.text}", message.sender, message.at)
     if _opens_one(first) and (spared := of_the_office.spared(said)):
         rest = [one for one in _all(message) if one not in spared]
         return Understanding((_for(first, rest),)) if rest else None

@@ -107,6 +107,8 @@ def corrected(
     # 主题党日日期错了，是19号 gives it no topic
     if "to" in slots and is_only_a_day(_marked(message, str(slots.get("topic", "")))):
         slots = {name: one for name, one in slots.items() if name != "topic"}
+    if record is not None and not slots and _was_there_anyway(said, record):
+        slots = {"names": came(said)}
     if record is None or not slots or _is_another_meeting(said, read, record, slots):
         return None
     if _is_too_far_fetched(said, read, record, slots):
@@ -132,6 +134,12 @@ def corrected(
     return Understanding(
         (reading(Intent.AMEND, **slots, record=record.id, **{EXCUSED: not_excused or None}),)
     )
+
+
+def _was_there_anyway(said: Said, record: Logged) -> bool:
+    """上周五学习孙涛来了 is no new report of that study: he hears that it stands so."""
+    is_that_one = said.glance(Tense.PAST) == record.day and said.event_code() == record.card.slots["event"]
+    return is_that_one and not said.asks and len(came(said)) == len(said.known()) == 1
 
 
 def _is_too_far_fetched(said: Said, read: Understanding, record: Logged, slots: Slots) -> bool:

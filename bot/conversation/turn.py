@@ -13,6 +13,7 @@ from bot.chat import ENTERED, NOTHING, Incoming, Reply
 from bot.conversation import (
     about_it,
     among_cards,
+    answer_and_change,
     asked_along,
     asked_back,
     binding,
@@ -33,6 +34,7 @@ from bot.conversation import (
     set_aside,
     short_question,
     task_given,
+    unanswered,
     waiting,
     what_follows,
     while_asked,
@@ -132,9 +134,14 @@ class Dialogue:
         work.acting(actor=speaker.account, source=incoming.address.platform, message_id=incoming.id)
         message, noted = self._message(heard, speaker), work.audit.noted
         lapsed = unnoticed(message, work)
-        if lapsed is not None and not may_write:
+        left = unanswered.left_for(message, heard.sense.understanding, work)
+        if (lapsed or left) and not may_write:
             raise MustWrite
+        if left is not None:
+            unanswered.drop(left, message, work)
         reply = self._reply(heard, message, work, may_write=may_write)
+        if left is not None:
+            return unanswered.with_word_of(left, message, reply)
         if lapsed is None:
             return reply
         return with_word_of(lapsed, message, reply, work, wrote=work.audit.noted > noted)
@@ -174,8 +181,14 @@ class Dialogue:
         waits, goes_on = waiting.current(message, work), partial(self._goes_on, message, work)
         if waits is None and same_subject.is_of_the_list_before(message, work):
             return Reply(same_subject.WHICH_OF_THEM)
-        if waits is not None and (told := while_asked.answered(message, waits, work)):
+        if waits is not None and (
+            told := while_asked.answered(message, waits, work)
+            or answer_and_change.answered(message, waits, goes_on, work)
+        ):
             return told
+        if waits is not None and unanswered.is_left(waits, message, alone):
+            with work.savepoint():
+                return own_matter(message, alone, work)
         pieces = in_pieces.Pieces(message, alone, before, waits, work)
         others = [
             *called_off.the_record(message, work),

@@ -43,7 +43,7 @@ def propose(message: Message, work: Work, proposed: Sequence[tuple[Reading, Prop
     life = JUST if takes_back else LIFE
     token, replaced = _keep(message, work, readings, message.at + life, shown=title)
     remarks = _remarks([proposal for _, proposal in proposed])
-    lines = [f"{proposal.title}：{proposal.line()}。" for _, proposal in proposed]
+    lines = [f"{proposal.title}：{proposal.line().removesuffix('。')}。" for _, proposal in proposed]
     rows = tuple(one.row or (one.title, one.line()) for _, one in proposed)
     facts = proposed[0][1].facts if len(proposed) == 1 else rows
     how = _how([proposal for _, proposal in proposed])

@@ -10,9 +10,8 @@ from bot.language.cards.answering import beside_its_number
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.filling import filled
 from bot.language.cards.labelled import doubts, only_tells_who_was_away
-from bot.language.context.of_last_week import day_within
+from bot.language.context.of_last_week import TENSES, day_within
 from bot.language.intents import Intent, Reading, Settled, Settles, Sure, Waiting
-from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY
 from bot.language.marking.said import Said
 from bot.store.pendings import Pending
@@ -20,7 +19,6 @@ from bot.store.work import Work
 
 SHORT = 5
 _TOLD_BESIDE = ("topic", "more_topics", "party_work", "minutes", "lecturer", "place")
-_HAVE_BEEN = frozenset({Intent.LOG_ACTIVITY, Intent.LOG_MEETING, Intent.LOG_TALK})
 _MEETINGS = frozenset({Intent.LOG_MEETING, Intent.PLAN_MEETING})
 
 
@@ -36,16 +34,8 @@ def as_one_message(
     if asked.intent is Intent.GRADE and (other := _of_another_part(message, asked)):
         return Settled(Settles.ANSWER, (other,))
     is_taken = settled.how in (Settles.ANSWER, Settles.AMEND)
-    tense = Tense.PAST if asked.intent in _HAVE_BEEN else Tense.FUTURE
-    if (
-        is_taken
-        and asked.intent in _HAVE_BEEN | _MEETINGS
-        and (day := _in_its_stretch(message, said, question, tense, work))
-    ):
-        return replace(
-            settled,
-            readings=tuple(Reading(one.intent, {**one.slots, "date": str(day)}) for one in settled.readings),
-        )
+    if is_taken and (day := _in_its_stretch(message, said, question, asked.intent, work)):
+        return replace(settled, readings=tuple(_on(day, one, asked) for one in settled.readings))
     if asked.intent is Intent.LOG_MEETING and not is_taken and only_tells_who_was_away(said):
         return with_changes(Settles.ANSWER, said.aside(), waits)
     if (
@@ -76,13 +66,20 @@ def as_one_message(
     return settled
 
 
-def _in_its_stretch(message: Message, said: Said, question: Pending, tense: Tense, work: Work) -> date | None:
-    first = last_exchange.words_at(message, question.asked_at, work)
-    return (
-        day_within(message.reader.marked(first, message.sender, message.at), said.words, tense)
-        if first
-        else None
-    )
+def _in_its_stretch(message: Message, said: Said, question: Pending, deed: Intent, work: Work) -> date | None:
+    first = last_exchange.words_at(message, question.asked_at, work) if deed in TENSES else ""
+    if not first:
+        return None
+    return day_within(message.reader.marked(first, message.sender, message.at), said.words, deed)
+
+
+def _on(day: date, answered: Reading, asked: Reading) -> Reading:
+    """In the place of the day that the answer gave. A leave that is so moved is shown first."""
+    slot = "to" if answered.slots.get("to") != asked.slots.get("to") else "date"
+    if "from" in answered.slots or answered.slots.get(slot) == str(day):
+        return answered
+    moved = Reading(answered.intent, {**answered.slots, slot: str(day)})
+    return shown_first(moved) if moved.intent is Intent.LEAVE else moved
 
 
 def _of_another_part(message: Message, asked: Reading) -> Reading | None:

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 
 from bot.domain.people import Branch
 from bot.language.cards.and_more import before_a_yes
+from bot.language.cards.another_matter import is_another_matter
 from bot.language.cards.answering import meant, together, with_the_rest
 from bot.language.cards.by_place import with_one_changed, without_one
 from bot.language.cards.card_changes import as_weighed, complete, on_the_same_days, with_changes
@@ -80,6 +81,8 @@ class Settling:
 
     def settle(self, text: str) -> Settled:
         waiting = self.waiting
+        if is_another_matter(self.marked(text), alone := self.read(text), waiting):
+            return Settled(Settles.NEW, alone.readings)
         head = "" if waiting.question else before_a_yes(text)
         changed = self.settle(head) if head else None
         if changed is not None and changed.how is Settles.AMEND and changed.readings != waiting.readings:

@@ -64,9 +64,20 @@ def its_stretch(first: Said) -> str:
     return first.marks.plain(named[0]) if len(named) == 1 and not first.names_a_day() else ""
 
 
-def day_within(first: Said, answer: str, tense: Tense = Tense.PAST) -> date | None:
+TENSES = {
+    **dict.fromkeys(
+        (Intent.LOG_ACTIVITY, Intent.LOG_MEETING, Intent.LOG_STUDY, Intent.LOG_TALK, Intent.MAKE_UP),
+        Tense.PAST,
+    ),
+    **dict.fromkeys((Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.LEAVE, Intent.NOTIFY), Tense.FUTURE),
+}
+"""Of the deeds whose day may be asked for."""
+
+
+def day_within(first: Said, answer: str, deed: Intent) -> date | None:
     """上周和张明谈了心 ‖ 周三: the day that is asked for is one of the week or month that he had named."""
-    is_its_own = tense is Tense.PAST or re.search(f"{PERIOD}[^，。 ]*{EVENT}", first.text)
+    tense = TENSES[deed]
+    is_its_own = deed is not Intent.PLAN_MEETING or re.search(f"{PERIOD}[^，。 ]*{EVENT}", first.text)
     found = _ONLY_A_DAY.fullmatch(answer) if is_its_own else None
     span = first.span(tense) if found and its_stretch(first) else None
     if found is None or span is None:

@@ -33,6 +33,8 @@ _THE_DAYS_SUM = phrase(
     "^[^，。]{0,6}[今昨前][天日儿]我?(?:一共|总共|合计|加起来)自?学[^，。]*(?:小时|分钟|钟头)。?$|^(?:不对|错了)，(?:一共|总共)是"
 )
 _POST = phrase("副书记|组织委员|宣传委员|纪检委员|(?<!副)书记(?!员)|(?<![织传检])委员(?!会)")
+_HELD, _OF_OURS = "(副书记|(?:组织|宣传|纪检)委员|组长)", "(?:[我咱俺]们?)?(?:支部|小?组)?的?(?:党?小)?"
+_WHO_HOLDS_IT = phrase(f"(?:{_OF_OURS}{_HELD}是(?:谁|哪[位个])|谁是{_OF_OURS}{_HELD})[啊呀？?。]*")
 _YEARS = phrase("任期([一二两三四五六七八九十0-9]{1,2})年")
 _SO_MANY_LAST = phrase("(?:后|倒数|垫底的?|最[差低]的?)([两三四五六七八九十]|[0-9]{1,2})[名个位家]")
 _OWED_THEN = phrase("(?:月份?|季度)(?![底末内前之以])[^，。]{0,8}[没未]")
@@ -165,6 +167,12 @@ class Particulars:
     def posts(self) -> tuple[str, ...]:
         """副书记、组织委员, in the order in which they are named."""
         return tuple(dict.fromkeys(_POST.findall(self._words)))
+
+    @property
+    def one_post(self) -> str:
+        """组长, where he asks who that is and no more."""
+        asked = _WHO_HOLDS_IT.fullmatch(self._words)
+        return (asked[1] or asked[2]) if asked else ""
 
     @property
     def term_years(self) -> int | None:

@@ -59,3 +59,13 @@ def pronoun(said: Said) -> Pronoun | None:
 
 def spelled_out(said: Said, word: Pronoun, names: Sequence[str]) -> str:
     return said.words.replace(word.words, "、".join(names), 1)
+
+
+_WORDS_FOR_HIM = phrase(
+    "(?:[那就请你您， ]|麻烦|[帮替]我){0,6}(?:(?:告诉|转告)[他她]|[跟和给][他她][说讲])(?:一[下声])?[，： ]?我(?!.*假).{4,}"
+)
+
+
+def has_words_for_him(said: Said) -> bool:
+    """告诉她我下午送过去: these are passed on, and not what was said before."""
+    return _WORDS_FOR_HIM.fullmatch(said.words) is not None

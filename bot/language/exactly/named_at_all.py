@@ -27,6 +27,7 @@ def without_unnamed_dues(text: str, read: Understanding) -> Understanding:
     return read if is_named else Understanding(others, read.asked)
 
 
+_TELLS_OF_SERVICE = phrase("[^，。没几多哪]*[做搞加]了(?:一?[次个回])?志愿(?:服务|活动|者)。?")
 _GIVES_A_TOPIC, _FINDS = (
     phrase("(?:[主议]题|题目)(?:[改换][成为]|是)"),
     phrase("^(?!.*(?:完|没有?问题)).*检查发现"),
@@ -38,4 +39,6 @@ def loses_its_words(text: str, read: Understanding, exact: Understanding) -> boo
     intents, gist = {one.intent for one in read.readings}, exact.readings[0].slots.get(GIST)
     if intents == {Intent.AMEND} and gist == "beyond":
         return _GIVES_A_TOPIC.search(text) is not None
+    if intents == {Intent.LOG_ACTIVITY} and gist == "own_service":
+        return _TELLS_OF_SERVICE.fullmatch(text) is not None
     return intents == {Intent.ADD_FINDING} and gist == "inspected" and _FINDS.search(text) is not None

@@ -94,11 +94,7 @@ def pet_names(given: str) -> list[str]:
     """婧婧, 芳姐; 李姐 is by the surname."""
     last = given[-1:]
     doubled = [last * 2] if last not in _DOUBLED_WORDS and last * 2 != given else []
-    return (
-        [*doubled, *([f"{last}姐", f"{last}哥"] if last not in _NO_PET else [])]
-        if last
-        else []
-    )
+    return [*doubled, *([f"{last}姐", f"{last}哥"] if last not in _NO_PET else [])] if last else []
 
 
 _OF_A_GROUP = phrase(

@@ -4,8 +4,10 @@ from bot.language.marking.marks import MarkKind
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.plain_forms.absence import as_one_stretch
+from bot.language.plain_forms.after_another import by_its_day_alone
 from bot.language.plain_forms.hours import with_its_half_of_the_day, with_whole_times
 from bot.language.plain_forms.more_time import with_one_term
+from bot.language.plain_forms.not_signed import there_all_the_same
 from bot.language.plain_forms.on_behalf import with_whose_it_is
 from bot.language.plain_forms.talk import without_what_it_was_about
 from bot.language.plain_forms.titles import with_its_title_quoted
@@ -26,6 +28,8 @@ _OF_A_BRANCHS_LIFE = (
     without_what_it_was_about,
     with_one_list,
     as_one_stretch,
+    by_its_day_alone,
+    there_all_the_same,
     as_a_plain_report,
 )
 

@@ -78,6 +78,10 @@ _FROM_THEN_SO_LONG = phrase(
 )
 
 
+_ONE_OF_ITS_DAYS = phrase("(?:请假?|休|出差|有)个?[一1半]天(?![都也到])")
+"""下周请一天假 is not the whole week: which day is asked."""
+
+
 def _names_the_hour(said: Said) -> bool:
     """下午, 下午4点: of today, unless a week or a month is spoken of."""
     return said.first(PART) is not None or (said.time() is not None and said.first(PERIOD) is None)
@@ -170,6 +174,8 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
         return {}  # 去年我没去成 tells why
     if named is not None and named.unit == "month" and not said.has(_ALL_OF_IT):
         return {}  # 下个月做手术: some of its days, and which is asked
+    if _ONE_OF_ITS_DAYS.search(said.words):
+        return {}
     if period is not None and not (study and named is not None and named.unit == "week"):
         return {"from": date.fromisoformat(period["from"]), "to": date.fromisoformat(period["to"])}
     return {}

@@ -1,0 +1,39 @@
+"""Who leaves our question for another matter is heard as if nothing waited, and told what stays undone [decision 187]."""
+
+from bot.chat import Reply
+from bot.conversation import in_pieces, last_exchange, not_of_it, waiting
+from bot.conversation.joining import joined
+from bot.conversation.router import Message
+from bot.language.cards.another_matter import is_another_matter
+from bot.language.choice.labels import named
+from bot.language.intents import WRITES, Understanding
+from bot.store.pendings import Pending
+from bot.store.work import Work
+
+
+def is_left(pending: Pending, message: Message, alone: Understanding) -> bool:
+    if message.intent not in WRITES or message.tap or message.quoted or pending.expires_at <= message.at:
+        return False
+    said = message.reader.marked(message.text, message.sender, message.at)
+    return is_another_matter(said, alone, waiting.waits(pending))
+
+
+def left_for(message: Message, alone: Understanding, work: Work) -> Pending | None:
+    """The question that he leaves with this message. A card keeps waiting."""
+    pending = waiting.current(message, work)
+    return pending if pending and not pending.shown and is_left(pending, message, alone) else None
+
+
+def drop(question: Pending, message: Message, work: Work) -> None:
+    """With the words that led to it, which would be read once more with his next ones."""
+    work.pending.drop(question.address)
+    in_pieces.forget(message, work)
+    last_exchange.forget(message, work)
+
+
+def with_word_of(question: Pending, message: Message, reply: Reply) -> Reply:
+    """Not of a mere guess of ours, and not before a whole group."""
+    begun = waiting.waits(question).readings[0]
+    if not_of_it.is_a_guess(question) or begun.intent not in WRITES or message.address.chat:
+        return reply
+    return joined([Reply(f"前面的“{named(begun)}”没有说完，没有办。"), reply])
