@@ -10,8 +10,9 @@ from bot.conversation.handling import Unwanted
 from bot.conversation.joining import joined
 from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, tried
-from bot.language.cards.answer_and_change import apart, as_a_change
+from bot.language.cards.answer_and_change import apart, as_a_change, is_outright
 from bot.language.context.replies import proposes
+from bot.language.slots.nudging import WORDS
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -23,19 +24,21 @@ class GoesOn(Protocol):
 
 def answered(message: Message, question: Pending, goes_on: GoesOn, work: Work) -> Reply | None:
     """Nothing is written by it. None where its first words do not complete the matter."""
-    is_open = not (question.shown or question.fills or not_of_it.is_a_guess(question))
+    is_open = not (question.shown or question.fills == WORDS or not_of_it.is_a_guess(question))
     both = apart(clean(message.text)) if is_open and message.tap is None else None
     if both is None or question.expires_at <= message.at:
         return None
     answer, behind = both
     marked = partial(message.reader.marked, speaker=message.sender, at=message.at)
-    change = as_a_change(marked(behind), marked(answer))
-    if not change:
+    asked = waiting.waits(question).readings[0]
+    change = as_a_change(marked(behind), marked(answer), asked)
+    is_certain = is_outright(marked(behind))
+    if not change or (question.fills and not is_certain):
         return None
 
     def card_after(words: str) -> Tried:
         found = tried(message, partial(goes_on, words, is_pieced=True), work)
-        is_of_it = {one.intent for one in found.waits} == {waiting.waits(question).readings[0].intent}
+        is_of_it = {one.intent for one in found.waits} == {asked.intent}
         if found.wrote or not is_of_it or not proposes(found.reply.text):
             raise Unwanted
         return found
@@ -43,6 +46,15 @@ def answered(message: Message, question: Pending, goes_on: GoesOn, work: Work) -
     with suppress(Unwanted), work.savepoint():
         first = card_after(answer)
         with suppress(Unwanted), work.savepoint():
-            return card_after(change).reply
-        return joined([Reply(f"“{behind.rstrip('。')}”没有听明白，请核对下面的内容。"), first.reply])
+            changed = card_after(change).reply
+            if _facts(changed) == _facts(first.reply):
+                raise Unwanted
+            return changed
+        if not is_certain:
+            raise Unwanted
+        return joined([Reply("后半句没有听明白，请核对。"), first.reply])
     return None
+
+
+def _facts(reply: Reply) -> object:
+    return reply.card and (reply.card.title, reply.card.facts)

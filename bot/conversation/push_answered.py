@@ -106,6 +106,8 @@ def of_the_push(message: Message, read: Understanding, work: Work) -> Understand
     )
     if demand is Demand.VERIFY and (is_of_another_rule or pushes.is_of_something_else(said, it.marked)):
         return None
+    if first.intent is Intent.PLAN_MEETING and "time" in first.slots and replies.problems_in(pushed):
+        return None  # 29号上午十点开个会 is no promise to put it right
     if demand is Demand.VERDICT and _has_its_own_subject(it, first):
         return None
     return _ANSWERS[demand](it) if is_open or _is_misread(it, demand, read) else None

@@ -28,6 +28,7 @@ from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.marks import DAY, EVENT, NAME, PERIOD
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
+from bot.language.plain_forms.not_signed import only_tells_that_he_came
 from bot.language.slots.changes import came
 from bot.language.slots.nudging import WORDS
 from bot.language.slots.those_there import those_there
@@ -139,7 +140,7 @@ def corrected(
 def _was_there_anyway(said: Said, record: Logged) -> bool:
     """上周五学习孙涛来了 is no new report of that study: he hears that it stands so."""
     is_that_one = said.glance(Tense.PAST) == record.day and said.event_code() == record.card.slots["event"]
-    return is_that_one and not said.asks and len(came(said)) == len(said.known()) == 1
+    return is_that_one and only_tells_that_he_came(said) and bool(said.known())
 
 
 def _is_too_far_fetched(said: Said, read: Understanding, record: Logged, slots: Slots) -> bool:

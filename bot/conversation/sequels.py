@@ -243,7 +243,7 @@ def _passed_on(message: Message, read: Understanding, said: Said, last: Exchange
         return None
     if waits and not own and (of_the_approver or is_a_reminder):
         return Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))
-    if is_a_reminder and not own and message.says(Cue.ONLY_URGES):
+    if is_a_reminder and not own and (message.says(Cue.ONLY_URGES) or message.says(Cue.FOR_ME_URGED)):
         return None  # 催下李娜: he is reminded of what he owes, and not told what has been entered
     may_be_this = ("event", "leave") if replies.untold(last.shown) else ("event",)
     if not whom or (is_a_reminder and first.slots.get("what") not in may_be_this):

@@ -186,7 +186,7 @@ class Dialogue:
             or answer_and_change.answered(message, waits, goes_on, work)
         ):
             return told
-        if waits is not None and unanswered.is_left(waits, message, alone):
+        if waits is not None and unanswered.is_left(waits, message, alone, work):
             with work.savepoint():
                 return own_matter(message, alone, work)
         pieces = in_pieces.Pieces(message, alone, before, waits, work)

@@ -11,17 +11,22 @@ from bot.store.pendings import Pending
 from bot.store.work import Work
 
 
-def is_left(pending: Pending, message: Message, alone: Understanding) -> bool:
+def is_left(pending: Pending, message: Message, alone: Understanding, work: Work) -> bool:
     if message.intent not in WRITES or message.tap or message.quoted or pending.expires_at <= message.at:
         return False
     said = message.reader.marked(message.text, message.sender, message.at)
-    return is_another_matter(said, alone, waiting.waits(pending))
+    numbers = (str(one.slots["item"]) for one in alone.readings if isinstance(one.slots.get("item"), int))
+    cases = filter(None, map(work.cases.get, numbers))
+    his = [
+        one.item.number for one in cases if message.sender.roles or one.item.branch == message.sender.branch
+    ]
+    return is_another_matter(said, alone, waiting.waits(pending), his)
 
 
 def left_for(message: Message, alone: Understanding, work: Work) -> Pending | None:
     """The question that he leaves with this message. A card keeps waiting."""
     pending = waiting.current(message, work)
-    return pending if pending and not pending.shown and is_left(pending, message, alone) else None
+    return pending if pending and not pending.shown and is_left(pending, message, alone, work) else None
 
 
 def drop(question: Pending, message: Message, work: Work) -> None:

@@ -79,7 +79,10 @@ def _on(day: date, answered: Reading, asked: Reading) -> Reading:
     if "from" in answered.slots or answered.slots.get(slot) == str(day):
         return answered
     moved = Reading(answered.intent, {**answered.slots, slot: str(day)})
-    return shown_first(moved) if moved.intent is Intent.LEAVE else moved
+    if moved.intent is not Intent.LEAVE:
+        return moved
+    of_that_day = {name: one for name, one in moved.slots.items() if name != "event" or name in asked.slots}
+    return shown_first(Reading(Intent.LEAVE, of_that_day))
 
 
 def _of_another_part(message: Message, asked: Reading) -> Reading | None:

@@ -1,5 +1,6 @@
 """4号要补什么？ — 同意方浩的请假: a deed that is whole, and of something else, is not said to what waits [decision 187]."""
 
+from collections.abc import Container
 from functools import partial
 
 from bot.language.intents import Intent, Reading, Sure, Understanding, Waiting
@@ -23,7 +24,7 @@ _WHOLE_WITH = {
     Intent.CANCEL_MEETING: ("event", "date"),
     Intent.LEAVE: ("event name", "date from"),
     Intent.LOG_TALK: ("names", "date"),
-    Intent.LOG_ACTIVITY: ("activity", "date"),
+    Intent.LOG_ACTIVITY: ("activity", "date", "names minutes count"),
     Intent.GRADE: ("branch", "indicator", "points"),
     Intent.ADD_FINDING: ("branch", "text"),
     Intent.NOTIFY: (WORDS,),
@@ -50,11 +51,19 @@ _MEETING_FIRST = phrase(
     f"(?:(?!研究|讨论|商量|部署|会[上后])[^，。 ])*(?:{DAY}|{PART}|{TIME}|[开上了的])个?{EVENT}(?![了的])|{EVENT}(?:[开上][完了]|[定改挪推]|{DAY})"
 )
 """Not 都到了，学习了党章, nor 研究了主题党日: that was done at the one that is asked about."""
+_IN_ITS_FIRST_CLAUSE = phrase(f"[^，。 ]*{EVENT}")
+"""Not 25号请假，外出学习."""
+_HIS_OWN = phrase(f"我(?:自己)?(?:{DAY}|{EVENT})")
+_WHOSE_LEAVE = phrase("的请?假(?![条单])")
 _NO_WORD = phrase(r"\W")
 
 
-def is_another_matter(said: Said, alone: Understanding, waiting: Waiting) -> bool:
-    """`alone`: what the words would be if nothing waited."""
+def is_another_matter(
+    said: Said, alone: Understanding, waiting: Waiting, problems: Container[str] = ()
+) -> bool:
+    """`alone`: what the words would be if nothing waited. 28号 may be a day unless it is among the `problems`."""
+    if any(one.intent in _STEPS and str(one.slots.get("item")) not in problems for one in alone.readings):
+        return False
     if waiting.fills == WORDS or not _is_whole(said, alone):
         return False
     if not waiting.question:
@@ -102,13 +111,19 @@ def _is_not_of(said: Said, told: Reading, card: Reading) -> bool:
 def _does_not_answer(said: Said, told: Reading, asked: Reading, waiting: Waiting) -> bool:
     other = partial(_differ, told, asked)
     if told.intent in _VERDICTS:
-        return _decides_something_else(told, asked)
+        names_it = told.slots.keys() & {"item", "name"} or _WHOSE_LEAVE.search(said.words)
+        may_be_its_fault = asked.intent is Intent.ADD_FINDING
+        return bool(names_it) and not may_be_its_fault and _decides_something_else(told, asked)
     if waiting.fills:  # a reason, or a fault, may tell of any meeting and any day
         return told.intent in _STEPS and other("item") and ANY_MARK.match(said.text) is not None
     if told.intent is Intent.NOTIFY:
         return asked.intent is not Intent.NOTIFY and said.time() is None and said.event() is None
     if told.intent in _OF_MEETINGS and not _MEETING_FIRST.match(said.text):
         return False
+    if said.event() is not None and not _IN_ITS_FIRST_CLAUSE.match(said.text):
+        return False
+    if told.intent is asked.intent is Intent.LEAVE and "name" in asked.slots.keys() - told.slots.keys():
+        return _HIS_OWN.match(said.text) is not None
     if any(map(other, _OF_WHAT)) or (other("branch") and said.first(BRANCH) is not None):
         return True
     if told.intent is Intent.LOG_STUDY:

@@ -19,6 +19,8 @@ from bot.language.text.normalise import clean
 _ALL = phrase(
     "(?:^|[，。 ]|其实)(?:[两三四][个条场次位样项人]|[他她]?[俩仨])人?(?:[都全]|一[并起块])(?!不[是对]|没)|^都(?:通?过|批|准|签|要)了?吧?。?$"
 )
+_ONE_DAY_FIRST = phrase(f"^{DAY}[，。 ](?!.*{DAY})")
+"""25号，两个人一起出差"""
 _THE_FIRST_TWO = phrase("^前[面头边]?[两俩](?![^，。]*[不没])")
 _SIDE_BY_SIDE = phrase(r"\d[号条日]?[、和跟]第?\d")
 _TURNED_DOWN = phrase("[^，。 ]*(?:不是|还[没不]| 不)[^，。 是]*")
@@ -50,7 +52,7 @@ def meant(text: str, said: Said, waiting: Waiting, marked: Callable[[str], Said]
             return [0, 1]
         if len(named) > 1 and said.has(_NAMES):
             return named
-        if _ALL.search(said.words):
+        if _ALL.search(said.words) and not said.has(_ONE_DAY_FIRST):
             return list(range(len(labels)))
     not_that = _NOT_THAT.get(waiting.readings[0].intent)
     beside = said.part("".join(not_that.findall(said.text)) if not_that else "")

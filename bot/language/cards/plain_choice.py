@@ -4,10 +4,11 @@ What is chosen is written at once only where nothing else is said: a number, a n
 """
 
 import re
+from collections.abc import Sequence
 
 from bot.language.intents import Intent, Reading, Waiting
 from bot.language.marking import away
-from bot.language.marking.marks import ANY_MARK, BRANCH, LENGTH
+from bot.language.marking.marks import ANY_MARK, BRANCH, LENGTH, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -69,3 +70,12 @@ def may_not_mean_its_button(words: str, meant: Reading) -> bool:
     if meant.intent is Intent.LEAVE:
         return _CAN_COME.search(words) is not None
     return meant.slots.get("name") == "all" and _THE_FIRST.search(words) is not None
+
+
+_HE_AS_WELL = phrase(f"(?:还有|加上){NAME}|{NAME}也")
+
+
+def leaves_somebody_out(said: Said, meant: Sequence[Reading]) -> bool:
+    """25号，还有于到，两个人一起出差"""
+    held = {name for one in meant for name in (one.slots.get("name"), *one.slots.get("names", ()))}
+    return any(one.name not in held for one in said.part("".join(_HE_AS_WELL.findall(said.text))).known())

@@ -34,6 +34,8 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
         return Settles.NEW
     if "branch" in wanted(waiting.question) and (_ONLY_BRANCHES.fullmatch(said.text) or by_number(said)[1:]):
         return Settles.ANSWER
+    if _is_still_the_colleagues(said, alone, waiting):
+        return Settles.ANSWER
     if _only_tells_which(said, waiting) or (waiting.fills == "note" and said.words.startswith("因为")):
         return Settles.ANSWER
     if _is_turned_down(whole, waiting) or is_to_be_said_anew(said, waiting):
@@ -88,6 +90,14 @@ def _only_tells_which(said: Said, waiting: Waiting) -> bool:
     is_asked = asked.intent in _OF_HIS_OWN and "date" in wanted(waiting.question)
     is_asked = is_asked and said.event_code() in (None, Event.FRIDAY_STUDY)
     return is_asked and said.names_a_day() and _ONLY_WHICH.fullmatch(said.text) is not None
+
+
+def _is_still_the_colleagues(said: Said, alone: Understanding, waiting: Waiting) -> bool:
+    """帮张明请假 — 哪一天？ — 明天学习请假: alone it would be his own."""
+    asked, told = waiting.readings[0], alone.readings[0]
+    is_of_leave = asked.intent is told.intent is Intent.LEAVE and "date" in wanted(waiting.question)
+    names_nobody = "name" not in told.slots and not said.says(Cue.SPEAKER)
+    return is_of_leave and "name" in asked.slots and names_nobody and alone.asked is None
 
 
 def _urges_something_else(alone: Understanding, waiting: Waiting) -> bool:

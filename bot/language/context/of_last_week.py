@@ -64,12 +64,18 @@ def its_stretch(first: Said) -> str:
     return first.marks.plain(named[0]) if len(named) == 1 and not first.names_a_day() else ""
 
 
+_AHEAD = {
+    Intent.PLAN_MEETING: phrase(f"{PERIOD}[^，。 ]*{EVENT}"),
+    Intent.MOVE_MEETING: phrase(f"[到至]{PERIOD}"),
+    Intent.LEAVE: phrase(f"{PERIOD}[^，。 ]*请"),
+}
+"""A stretch to come has to be that of the deed: 下周我出差 may only tell why."""
 TENSES = {
     **dict.fromkeys(
         (Intent.LOG_ACTIVITY, Intent.LOG_MEETING, Intent.LOG_STUDY, Intent.LOG_TALK, Intent.MAKE_UP),
         Tense.PAST,
     ),
-    **dict.fromkeys((Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.LEAVE, Intent.NOTIFY), Tense.FUTURE),
+    **dict.fromkeys(_AHEAD, Tense.FUTURE),
 }
 """Of the deeds whose day may be asked for."""
 
@@ -77,7 +83,7 @@ TENSES = {
 def day_within(first: Said, answer: str, deed: Intent) -> date | None:
     """上周和张明谈了心 ‖ 周三: the day that is asked for is one of the week or month that he had named."""
     tense = TENSES[deed]
-    is_its_own = deed is not Intent.PLAN_MEETING or re.search(f"{PERIOD}[^，。 ]*{EVENT}", first.text)
+    is_its_own = tense is Tense.PAST or first.has(_AHEAD[deed])
     found = _ONLY_A_DAY.fullmatch(answer) if is_its_own else None
     span = first.span(tense) if found and its_stretch(first) else None
     if found is None or span is None:

@@ -3,9 +3,10 @@
 import re
 from collections.abc import Callable, Sequence
 
+from bot.domain.permissions import may_rank
 from bot.language.intents import Intent, Reading
 from bot.language.marking.branches import ALL, OWN
-from bot.language.marking.marks import BRANCH, NAME
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PART, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -95,14 +96,15 @@ def is_of_his_own(said: Said) -> bool:
     return said.has(_OF_SOME)
 
 
-_IS_TO_HOLD = phrase("请[^，。催没未]*(?:组织|开展|召开)[^催没未]*")
+_IS_TO_HOLD = phrase("请(?:各|所有)[^，。催没未]*(?:组织|开展|召开)[^催没未]*")
+_THEIR_SESSION = phrase(f"(?:^|[，。 ]){BRANCH}(?:{DAY}|{PERIOD}|{PART}|的)*{EVENT}")
 
 
 def is_for_all_branches(said: Said, read: Sequence[Reading]) -> bool:
     """请各支部下周五组织学习…; 各支部明天的学习取消: a notice, and neither a reminder nor of his own branch."""
-    if len(read) != 1 or said.first(BRANCH) != ALL:
+    if len(read) != 1 or set(said.values(BRANCH)) != {ALL} or not may_rank(said.speaker):
         return False
     if read[0].intent is Intent.NOTIFY:
         is_ahead = read[0].slots.get("date", "") > str(said.today) and "前" not in said.text
         return is_ahead and _IS_TO_HOLD.fullmatch(said.words) is not None
-    return read[0].intent in (Intent.CANCEL_MEETING, Intent.MOVE_MEETING)
+    return read[0].intent in (Intent.CANCEL_MEETING, Intent.MOVE_MEETING) and said.has(_THEIR_SESSION)

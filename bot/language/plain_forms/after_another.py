@@ -1,4 +1,4 @@
-"""明天学习完了接着开小组会; 支委会改到明天学习之后: the session that another one follows only tells when."""
+"""明天学习完了接着开小组会; 省院的会取消了，明天学习我参加: another meeting that only tells when, or why."""
 
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, PART, MarkKind
@@ -19,3 +19,17 @@ def by_its_day_alone(said: Said) -> Said:
     text = _MOVED_BEHIND_IT.sub(r"\1\2", _THEN_ANOTHER.sub(r"\1\2", said.text))
     is_ahead = text != said.text and (said.glance(Tense.FUTURE) or said.today) > said.today
     return said.part(text) if is_ahead else said
+
+
+_IS_FREE_AGAIN = phrase(
+    f"(?P<why>[^，。]{{2,10}})(?:取消|改期|不开)了，(?P<which>{DAY}{PART}?的?{EVENT})我(?:能|可以|照常)?(?:参加|去|来)了?。?"
+)
+
+
+def without_what_kept_him(said: Said) -> Said:
+    """What is called off is not the session that he will come to."""
+    found = _IS_FREE_AGAIN.fullmatch(said.text)
+    if found is None or "会" not in (why := said.part(found["why"])).words or why.event() is not None:
+        return said
+    is_ahead = (said.part(found["which"]).glance(Tense.PAST) or said.today) > said.today
+    return said.part(f"{found['which']}我能参加了") if is_ahead else said

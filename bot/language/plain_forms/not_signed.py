@@ -1,6 +1,6 @@
 """张明来了，就是没签上: who was there and did not sign in is not absent."""
 
-from bot.language.marking.marks import NAME, MarkKind
+from bot.language.marking.marks import DAY, EVENT, NAME, PART, MarkKind
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -22,3 +22,12 @@ def there_all_the_same(said: Said) -> Said:
     text = _HE_CAME.sub(r"\1来了", said.text)
     text = text if said.has(_OF_THE_OTHERS) else _ALL_CAME.sub(r"\1", text)
     return said if text == said.text else said.part(text)
+
+
+_ONLY_THAT = phrase(
+    f"{DAY}{PART}?的?{EVENT}[， ]?{NAME}(?:其实|是|也)*[来到]了的?[，。]?(?:你?[给帮][他她]补[^，。]{{0,3}}。?)?"
+)
+
+
+def only_tells_that_he_came(said: Said) -> bool:
+    return _ONLY_THAT.fullmatch(said.text) is not None

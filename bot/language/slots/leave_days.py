@@ -78,7 +78,7 @@ _FROM_THEN_SO_LONG = phrase(
 )
 
 
-_ONE_OF_ITS_DAYS = phrase("(?:请假?|休|出差|有)个?[一1半]天(?![都也到])")
+_ONE_OF_ITS_DAYS = phrase("(?:请假?|休)个?[一1半]天(?![都也到])")
 """下周请一天假 is not the whole week: which day is asked."""
 
 

@@ -1,0 +1,78 @@
+"""Grids in the sample court: what is said behind an open question, and the shortest way of a check-in."""
+
+from dataclasses import replace
+from datetime import timedelta
+from itertools import product
+
+import pytest
+
+from benchmarks.plainly import Court, in_a_court
+from benchmarks.swallowed import SPEAKERS, swallowed
+from bot.conversation import last_look, turn
+from bot.domain.activity import EVENT_NAMES, Activity, Event
+from bot.language.context.short_way import is_bare
+from bot.store import Work
+
+BARE = [
+    "签到",
+    *(
+        frame.format(event)
+        for frame in ("签到 {}", "{}签到", "我参加了今天的{}", "我参加了昨天的{}", "我参加了8天前的{}")
+        for event in EVENT_NAMES.values()
+    ),
+]
+
+
+def test_a_question_swallows_no_other_matter() -> None:
+    def run(work: Work) -> None:
+        court = Court(work)
+        assert [one for name in SPEAKERS for one in swallowed(court, name, one_of=3)] == []
+
+    in_a_court(run)
+
+
+def test_a_bare_check_in_is_answered_as_on_the_long_way(monkeypatch: pytest.MonkeyPatch) -> None:
+    def run(work: Work) -> None:
+        court = Court(work)
+        work.at += timedelta(days=1, hours=4)
+
+        def answers() -> list[list[str]]:
+            return [court.answers(name, [one, one, "撤销"]) for name, one in product(("高翔", "张华"), BARE)]
+
+        with monkeypatch.context() as without:
+            without.delattr(last_look, "doubt")  # it is not even asked
+            assert "签到成功" in court.answers("张明", ["签到 党课"])[0]
+        short = answers()
+        monkeypatch.setattr(turn, "straight_to_it", lambda *_: None)
+        assert short == answers()
+
+    assert all(map(is_bare, BARE))
+    in_a_court(run)
+
+
+def test_a_problem_with_a_code_may_be_called_by_its_words() -> None:
+    def run(work: Work) -> None:
+        (answer,) = Court(work).answers("雷震", ["三季度台账没有归档那条申请延期到12月30日，档案室在搬迁"])
+        assert answer.startswith("编号2026-抽-04已于12月11日到期")
+
+    in_a_court(run)
+
+
+def test_meetings_that_were_looked_up_are_found_as_they_stand_now() -> None:
+    def run(work: Work) -> None:
+        Court(work)
+
+        def places() -> list[str]:
+            return [one.place for one in work.records.find("第三党支部", work.today, work.today)]
+
+        assert places() == []
+        added = work.records.add(Activity("第三党支部", Event.PARTY_LECTURE, work.today, place="三楼"))
+        assert places() == ["三楼"]
+        with work.savepoint(keep=False):
+            work.records.change(replace(added, place="五楼"))
+            assert places() == ["五楼"]
+        assert places() == ["三楼"]
+        work.records.void(added)
+        assert places() == []
+
+    in_a_court(run)
