@@ -315,7 +315,7 @@ class Reader:
         """What a message is to what waits, and what stands after it: decided here and nowhere else."""
         settling = Settling(
             lambda part: self.marked(part, speaker, at),
-            lambda part: self.read(part, speaker, at),
+            cache(lambda part: self.read(part, speaker, at)),
             self._roster.branch(speaker.branch),
             waiting,
         )
