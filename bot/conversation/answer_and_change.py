@@ -18,11 +18,11 @@ from bot.store.pendings import Pending
 from bot.store.work import Work
 
 
-class GoesOn(Protocol):
+class AsTheNextMessage(Protocol):
     def __call__(self, words: str, *, is_pieced: bool = False) -> Reply: ...
 
 
-def answered(message: Message, question: Pending, goes_on: GoesOn, work: Work) -> Reply | None:
+def answered(message: Message, question: Pending, goes_on: AsTheNextMessage, work: Work) -> Reply | None:
     """Nothing is written by it. None where its first words do not complete the matter."""
     is_open = not (question.shown or question.fills == WORDS or not_of_it.is_a_guess(question))
     both = apart(clean(message.text)) if is_open and message.tap is None else None

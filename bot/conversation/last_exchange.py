@@ -51,7 +51,7 @@ def remember(message: Message, reply: Reply, work: Work) -> None:
     asked_back = _has_asked_back(message, work) or replies.needs_no_leave(reply.text)
     if asked_back and _is_private(message):
         said = message.reader.marked(message.text, message.sender, message.at)
-        if stretch := its_stretch(said):
+        if message.intent is Intent.LOG_TALK and (stretch := its_stretch(said)):
             keep(message.address, stretch, message.at, work)  # no more of it than 上周
         return
     if asked_back or replies.refers_to_somebody(reply.text):

@@ -19,7 +19,12 @@ from bot.language.cards import needed
 from bot.language.cards.choosing import offered, wanted
 from bot.language.cards.drafting.orders import may_be_of_its_words
 from bot.language.cards.on_hold import asks_to_wait, is_over
-from bot.language.cards.plain_choice import is_a_plain_choice, leaves_somebody_out, may_not_mean_its_button
+from bot.language.cards.plain_choice import (
+    is_a_plain_choice,
+    leaves_somebody_out,
+    may_be_his_own_leave,
+    may_not_mean_its_button,
+)
 from bot.language.cards.plain_yes import has_second_thoughts, only_acknowledges
 from bot.language.choice.offering import none_of_these
 from bot.language.intents import SAID, Intent, Reading, Settled, Settles, Understanding
@@ -136,6 +141,8 @@ def _is_in_doubt(message: Message, question: Pending, answer: Settled, work: Wor
     said = message.reader.marked(message.text, message.sender, message.at)
     deed = (answer.readings or waits.readings)[0].intent
     if deed in (Intent.LEAVE, Intent.LOG_TALK) and leaves_somebody_out(said, answer.readings):
+        return True
+    if deed is Intent.LEAVE and "name" in waits.readings[0].slots and may_be_his_own_leave(said):
         return True
     return not is_a_plain_choice(said, waits, deed) or has_second_thoughts(said, deed)
 

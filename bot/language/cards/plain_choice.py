@@ -79,3 +79,11 @@ def leaves_somebody_out(said: Said, meant: Sequence[Reading]) -> bool:
     """25号，还有于到，两个人一起出差"""
     held = {name for one in meant for name in (one.slots.get("name"), *one.slots.get("names", ()))}
     return any(one.name not in held for one in said.part("".join(_HE_AS_WELL.findall(said.text))).known())
+
+
+_ASKS_ANEW = phrase("请个?假|[去来]不了|参加不了")
+
+
+def may_be_his_own_leave(said: Said) -> bool:
+    """明天学习请假, where the day of a colleague's was asked for."""
+    return said.has(_ASKS_ANEW) and not said.known()
