@@ -177,6 +177,9 @@ class Reply:
 
 NOTHING = Reply("")
 """Nothing to say: the platform gets its acknowledgement and the person no message."""
+WELCOME, TAKE_YOUR_TIME = Reply("不客气。"), Reply("好的，不着急。")
+COURTESIES = (NOTHING, WELCOME, TAKE_YOUR_TIME)
+"""To 收到, 谢谢 and 稍等. The answer before them is still the one that is spoken of [decision 190]."""
 
 
 NOT_KEPT = Reply("抱歉，助手现在登记不了，刚才这条没有记下。请过几分钟再说一遍。")

@@ -6,7 +6,7 @@ from datetime import date, datetime
 from bot import wording
 from bot.affairs import leave, problems
 from bot.affairs.study import is_study_day
-from bot.chat import NOTHING, Button, Card, Reply
+from bot.chat import NOTHING, WELCOME, Button, Card, Reply
 from bot.conversation import less_leave, quoting, whom
 from bot.conversation.about_himself import NOT_THERE
 from bot.conversation.by_themselves import NOTED
@@ -85,7 +85,7 @@ def _greet(message: Message, work: Work) -> Reply:
 
 def _welcome(message: Message, work: Work) -> Reply:
     del message, work
-    return Reply("不客气。")
+    return WELCOME
 
 
 def _wish_back(message: Message, work: Work) -> Reply:

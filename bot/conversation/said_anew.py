@@ -335,4 +335,14 @@ def of_other_meetings(message: Message, said: Said, waits: Waiting) -> tuple[Rea
     (now, *more) = read.readings
     is_alike = now.intent is card.intent and now.slots.get("what") == card.slots.get("what")
     is_another = is_alike and now.slots.get("event") not in (None, card.slots.get("event"))
-    return read.readings if is_another and not more and read.asked is None else ()
+    if not is_another or more or read.asked is not None:
+        return ()
+    if card.intent is not Intent.PLAN_MEETING:
+        return read.readings
+    first = _closely(message, str(card.slots.get(SAID, ""))).readings[0].slots
+    changed = {name for name in {*first, *now.slots} if first.get(name) != now.slots.get(name)} | {
+        "event",
+        "group",
+    }
+    kept = {name: one for name, one in card.slots.items() if name not in changed}  # as put right since
+    return (Reading(card.intent, kept | {name: now.slots[name] for name in changed & now.slots.keys()}),)

@@ -62,6 +62,7 @@ from bot.language.context.short_way import speaks_for_itself
 from bot.language.exactly.doubts import about_leave, misses_oneself, of_his_own_mark
 from bot.language.exactly.gists import has_gist
 from bot.language.exactly.our_words import MEANING
+from bot.language.context.of_last_week import stretch_of_a_leave
 from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
@@ -268,7 +269,10 @@ def _which_leave(message: Message, understanding: Understanding, said: Said, wor
     on = date.fromisoformat(str(reading.slots["date"])) if "date" in reading.slots else None
     on = on or (message.today if of_this_day(said) else None)
     days = (on, on) if on is not None else (message.today, message.today + SOON)
-    if on is None and said.length() and (then := said.aside().span(Tense.FUTURE)):  # 下周请两天假
+    stretch = stretch_of_a_leave(said)
+    if stretch:  # his words may be too private to be kept until the answer
+        asked = replace(asked, text=asked.text.replace("是哪一天", f"是{stretch}哪一天"), choices=())
+    if on is None and (stretch or said.length()) and (then := said.aside().span(Tense.FUTURE)):  # 下周请两天假
         days = max(message.today, date.fromisoformat(then["from"])), date.fromisoformat(then["to"])
     whose = message.roster.member_named(message.sender.branch, reading.slots.get("name", ""), message.today)
     coming = [

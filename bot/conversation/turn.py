@@ -9,7 +9,7 @@ from functools import partial
 
 from bot import refusals, wording
 from bot.affairs.house import House
-from bot.chat import ENTERED, NOTHING, Incoming, Reply
+from bot.chat import ENTERED, NOTHING, TAKE_YOUR_TIME, Incoming, Reply
 from bot.conversation import (
     about_it,
     among_cards,
@@ -34,6 +34,7 @@ from bot.conversation import (
     set_aside,
     short_question,
     task_given,
+    thread_kept,
     unanswered,
     waiting,
     what_follows,
@@ -54,6 +55,7 @@ from bot.conversation.card_reworded import (
     to_another_star,
     with_another_plan,
 )
+from bot.conversation.change_by_change import ChangeByChange
 from bot.conversation.following_up import has_asked_since, of_our_list, of_the_list
 from bot.conversation.handling import as_it_is_read, own_matter, together
 from bot.conversation.hearing import Heard, Listener, MustWrite, Sense, unread
@@ -77,6 +79,7 @@ from bot.conversation.to_its_handler import straight_to_it
 from bot.conversation.to_what_waits import what_it_is_to_it
 from bot.domain.people import Person, Roster
 from bot.domain.refusal import NothingPending, NotOnRoster, Refusal
+from bot.language.cards.on_hold import only_wants_a_moment
 from bot.language.choice.offering import only_asks
 from bot.language.intents import (
     Intent,
@@ -152,6 +155,8 @@ class Dialogue:
                 with work.savepoint():
                     done = straight_to_it(message, work) if heard.sense.bare else None
                     return done or together(message, heard.sense.understanding.readings, work)
+            if only_wants_a_moment(message.text) and waiting.current(message, work) is None:
+                return TAKE_YOUR_TIME
             bound = binding.answered(message, work)
             if bound is not None:
                 return bound
@@ -164,7 +169,9 @@ class Dialogue:
                 return inviting(reply, message, work) if heard.incoming.event == ENTERED else reply
             if not may_write:
                 raise MustWrite
-            usual = partial(self._at_its_best, message, heard.sense, before, work)
+            best = partial(self._at_its_best, sense=heard.sense, before=before, work=work)
+            again = list(thread_kept.second_try(message, best, work))
+            usual = partial(or_rather, message, partial(best, message), again, work)
             reply = open_question.beside_a_card(message, heard.sense.understanding, usual, work)
             reply = discreetly(message, in_a_group.not_of_other_branches(message, reply, work), work)
         except Refusal as refused:
@@ -200,6 +207,8 @@ class Dialogue:
         usual = partial(or_rather, message, lambda: self._in_context(message, sense, work), others, work)
         if sense.only_asks and not is_of_what_waits(message, before, work, may_write=True):
             usual = partial(self._as_a_question, message, alone, work)
+        if waits is not None:
+            usual = partial(ChangeByChange(message, waits, goes_on, work).answered, usual)
         if sense.meant is not None:
             reply = Misunderstood(message, sense.meant, waits, goes_on, work).answered(usual)
         elif sense.halves is not None and waits is None:

@@ -305,5 +305,9 @@ def _how(proposed: Sequence[Proposal]) -> str:
     return f"确认请回复“确认”，有误请直接说正确的内容{'，如“不对，是4个人”' if counts_heads else ''}。"
 
 
+def has_replaced(card: Pending, reply: Reply) -> bool:
+    return _replaced(card) in reply.text
+
+
 def _replaced(card: Pending) -> str:
     return f"上一条待确认的“{card.shown}”{_not_done(card)}，已由本条代替。"

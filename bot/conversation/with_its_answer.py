@@ -68,6 +68,8 @@ def as_one_message(
 
 def _in_its_stretch(message: Message, said: Said, question: Pending, deed: Intent, work: Work) -> date | None:
     first = last_exchange.words_at(message, question.asked_at, work) if deed in TENSES else ""
+    if not first and deed is Intent.LEAVE:
+        first = question.question
     if not first:
         return None
     return day_within(message.reader.marked(first, message.sender, message.at), said.words, deed)

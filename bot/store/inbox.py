@@ -1,12 +1,14 @@
 """What was heard, each once; and what was answered, so that a repeated delivery gets the same answer."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import date, datetime, time
 from typing import TYPE_CHECKING
 
 from sqlalchemy import bindparam, delete, func, null, select, update
 
-from bot.chat import Incoming, Reply
+from bot.chat import COURTESIES, Incoming, Reply
 from bot.ground.clock import ZONE
 from bot.store.coding import incoming_from_json, incoming_to_json, reply_from_json, reply_to_json
 from bot.store.dialects import insert_once
@@ -15,6 +17,9 @@ from bot.store.tables import inbox
 
 if TYPE_CHECKING:
     from bot.store.work import Work
+
+IN_PASSING = 4
+"""So many courtesies are looked past."""
 
 _hear = insert_once(inbox, ("key", "address", "received_at", "answer"))
 _accept = insert_once(inbox, ("key", "address", "received_at", "incoming"))
@@ -62,6 +67,7 @@ class Inbox:
 
     def __init__(self, work: "Work") -> None:
         self._work = work
+        self._overlooked = 0
 
     def first_time(self, key: str, reply: Reply, to: str | None = None) -> bool:
         """Write down that this was heard, and what is answered to whom; False when it had been heard before."""
@@ -89,9 +95,23 @@ class Inbox:
         return next(iter(self.answers(to, since, 1)), None)
 
     def answers(self, to: str, since: datetime, most: int) -> list[tuple[Reply, datetime]]:
-        """The same of several, newest first."""
-        rows = _last_answer(self._work.connection, to=to, since=since, most=most)
-        return [(reply_from_json(answer), at) for answer, at in rows]
+        """The same of several, newest first. A courtesy is no answer."""
+        most += self._overlooked
+        for so_many in (most, most + IN_PASSING):
+            rows = _last_answer(self._work.connection, to=to, since=since, most=so_many)
+            found = [(one, at) for answer, at in rows if (one := reply_from_json(answer)) not in COURTESIES]
+            if len(found) == len(rows):
+                break
+        return found[self._overlooked : most]
+
+    @contextmanager
+    def overlooking(self, newest: int) -> Iterator[None]:
+        """As if so many answers had not been given."""
+        self._overlooked = newest
+        try:
+            yield
+        finally:
+            self._overlooked = 0
 
     def unsettled(self, before: datetime) -> list[Accepted]:
         """What was accepted before that moment and has no answer yet."""

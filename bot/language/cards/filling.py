@@ -167,7 +167,8 @@ def _new_day(said: Said, slots: Slots) -> Values:
     if "to" in slots and length is None and said.first(DAY) is None and said.first(PERIOD) is None:
         return {}  # 是周五学习 names the meeting, and not the day it is moved to
     if length is None or not length.days:
-        return _day("to")(said, slots)
+        there = _planned_for(said, {"date": slots["to"]}) if "to" in slots and not length else {}
+        return {"to": there["date"]} if there else _day("to")(said, slots)
     planned = date.fromisoformat(slots["date"]).toordinal()
     by = -length.days if "提前" in said.text else length.days
     return {"to": date.fromordinal(planned + by).isoformat()}

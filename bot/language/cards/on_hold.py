@@ -17,3 +17,20 @@ def asks_to_wait(words: str) -> bool:
 def is_over(words: str) -> bool:
     """我核对过了; 好了"""
     return _OVER.search(words) is not None
+
+
+_A_MOMENT = phrase(
+    "(?:(?:好的?|[嗯哦那你请先，。 ]){0,4}(?:稍[等候](?:一?下|片刻)?|等我?一?[等下会]儿?|我[先再去]?(?:想想|问问|核[对实]一?下))[啊哈吧，。！ ]*){1,2}"
+)
+
+
+def only_wants_a_moment(words: str) -> bool:
+    return _A_MOMENT.fullmatch(words) is not None
+
+
+_YES_OR_NO = phrase(r"(?:都?不[是对要用]|算了|取消|没事|确认|[是对好行嗯哦的了吧啊\d\W])+")
+
+
+def only_yes_or_no(words: str) -> bool:
+    """Or the number of a button."""
+    return _YES_OR_NO.fullmatch(words) is not None

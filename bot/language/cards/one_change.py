@@ -9,6 +9,7 @@ from datetime import date, timedelta
 
 from bot.language.cards import bare_number
 from bot.language.cards.new_values import new_time
+from bot.language.cards.other_facts import SHIFT, of_another_fact
 from bot.language.intents import PEOPLE, Intent, Reading, Values
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -35,6 +36,7 @@ def with_one_change(said: Said, card: Reading, marked: Marked) -> Values | None:
         return None
     ways = (
         _shifted,
+        of_another_fact,
         _another_day_of_the_month,
         _by_a_number,
         _reminder,
@@ -57,12 +59,10 @@ def with_one_change(said: Said, card: Reading, marked: Marked) -> Values | None:
 
 # ---------------------------------------------------------------------- from what the card says
 
-_SHIFT = phrase(
-    f"{_WELL}(?:日期|日子|时间|期限)?再?(?:(?P<sooner>提[前早]|往前[提挪推]?|少给|缩短)|往后[推延挪]?|推[迟后]?|顺延|延[后长]|多给|宽限|放宽)个?(?P<by>{LENGTH}){_END}"
-)
+_SHIFT = phrase(f"{_WELL}{SHIFT}{_END}")
 _ITS_DAY = {
     Intent.PLAN_MEETING: "date", Intent.LOG_MEETING: "date", Intent.MOVE_MEETING: "to", Intent.NOTIFY: "date",
-    Intent.ADD_FINDING: "due_on", Intent.EXTEND_ITEM: "until",
+    Intent.ADD_FINDING: "due_on", Intent.EXTEND_ITEM: "until", Intent.LOG_ACTIVITY: "date",
 }  # fmt: skip
 
 
@@ -74,7 +74,8 @@ def _shifted(said: Said, card: Reading) -> Values:
         return {"time": time}
     if days and slot in card.slots:
         day = date.fromisoformat(card.slots[slot]) + timedelta(days=days)
-        return {slot: day.isoformat()} if (day <= said.today) == (card.intent is Intent.LOG_MEETING) else {}
+        has_been = card.intent in (Intent.LOG_MEETING, Intent.LOG_ACTIVITY)
+        return {slot: day.isoformat()} if (day <= said.today) == has_been else {}
     longer = card.slots.get("days", 0) + days if slot in ("due_on", "until") else 0
     return {"days": longer} if days and "days" in card.slots and longer > 0 else {}
 

@@ -12,7 +12,7 @@ _SOME = f"{EVENT}(?:[、和跟， ]?{EVENT})*"
 _WITH_IT = f"(?:{NUMBER}[个项场]|人员?)?[也都]?(?:一[起块并]儿?|一样|同上|合并|连着)[开搞办上]?[的了吧]?"
 _BESIDE = "[，。 ]*(?:(?:哦|对了|等下)[，。 ]*)?"
 _ONE_MORE = phrase(
-    f"{_BESIDE}(?:(?:还有|(?:同一?场|同时)?再?加[上个]?|[漏少]了个?|连带|顺便[开上搞]?个?){_SOME}(?:[，。 ]*{_WITH_IT})?"
+    f"{_BESIDE}(?:(?:还有|(?:同一?场|同时)?再?加上?{NUMBER}?[个场堂]?|[漏少]了个?|连带|顺便[开上搞]?个?){_SOME}(?:[，。 ]*{_WITH_IT})?"
     f"|{_SOME}(?:{_WITH_IT}|也[开搞办上]了|也?[要得]?(?:加上|算上|登上|记上)|也[要得]?(?:算|登记?))(?:[，。 ]+{_WITH_IT})?)[啊哈呢。！]*"
 )
 _OF_ALL = frozenset(Event) - {Event.COMMITTEE_MEETING, Event.GROUP_MEETING, Event.LECTURE_HALL}

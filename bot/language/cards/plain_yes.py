@@ -9,6 +9,7 @@ import re
 from bot.language.cards.bare_number import is_not_on_it
 from bot.language.cards.new_values import new_time
 from bot.language.cards.reservations import has_a_reservation
+from bot.language.cards.yes_to_another import is_of_something_else
 from bot.language.intents import Intent, Waiting
 from bot.language.marking import away
 from bot.language.marking.branches import ALL, OWN
@@ -84,7 +85,7 @@ def is_a_plain_yes(said: Said, waiting: Waiting) -> bool:
     clauses, deed = _CLAUSE.findall(said.text), waiting.readings[0].intent
     if _is_against_it(said, deed) or (deed in _GRANTS and not _is_on_the_card(said, waiting)):
         return False
-    if has_a_reservation(said, waiting) or is_not_on_it(said, waiting):
+    if has_a_reservation(said, waiting) or is_not_on_it(said, waiting) or is_of_something_else(said, waiting):
         return False
     on_it = str([one.slots for one in waiting.readings])
     if "党支部" in on_it and any(one not in (ALL, OWN) and one not in on_it for one in said.values(BRANCH)):

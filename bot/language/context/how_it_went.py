@@ -30,6 +30,14 @@ def has_understood_nothing(shown: str) -> bool:
     return _UNDERSTOOD_NOTHING.match(shown) is not None
 
 
+_ASKS_WHICH = phrase("请问(?:批的是哪一件|是原定哪一天)|目前没有等待|刚才的事还没有登记")
+
+
+def has_lost_the_thread(shown: str) -> bool:
+    """It has no answer, or asks what the answers before would have told."""
+    return has_no_answer(shown) or _ASKS_WHICH.match(shown) is not None
+
+
 def quotes_the_handbook(shown: str) -> bool:
     return shown.startswith("《") and "原文" in shown.partition("\n")[0]
 

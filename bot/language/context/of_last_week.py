@@ -80,6 +80,12 @@ TENSES = {
 """Of the deeds whose day may be asked for."""
 
 
+def stretch_of_a_leave(said: Said) -> str:
+    """下个月, where that is when he wants it, and is still to begin."""
+    span = said.aside().span(Tense.FUTURE) if said.has(_AHEAD[Intent.LEAVE]) else None
+    return its_stretch(said) if span and span["from"] > str(said.today) else ""
+
+
 def day_within(first: Said, answer: str, deed: Intent) -> date | None:
     """上周和张明谈了心 ‖ 周三: the day that is asked for is one of the week or month that he had named."""
     tense = TENSES[deed]

@@ -1,7 +1,7 @@
 """明天学习完了接着开小组会; 省院的会取消了，明天学习我参加: another meeting that only tells when, or why."""
 
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, EVENT, PART, MarkKind
+from bot.language.marking.marks import DAY, EVENT, NAME, PART, MarkKind
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -10,7 +10,9 @@ _IS_OVER = "(?:[之以]?后|(?:完了?|结束)(?:[之以]?后)?)"
 _THEN_ANOTHER = phrase(
     f"^(那?就?){_ITS_DAY}{_IS_OVER}，?(?:接着|就|再|顺便)?(?=[开上](?:个?{EVENT}|吧?。?$))"
 )
-_MOVED_BEHIND_IT = phrase(f"({EVENT}[改挪推放定][到在]){_ITS_DAY}{_IS_OVER}(?=[开上]?吧?(?:[，。]|$))")
+_MOVED_BEHIND_IT = phrase(
+    f"({EVENT}(?:[改挪推放定][到在]|(?:我|{NAME})来?讲，?就?(?:[放定]|安排)[到在]?)){_ITS_DAY}{_IS_OVER}(?=[开上]?吧?(?:[，。]|$))"
+)
 
 
 def by_its_day_alone(said: Said) -> Said:

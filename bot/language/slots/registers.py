@@ -41,6 +41,10 @@ _ENDS_WITH_A_GRADE = phrase(f"(?:{_A_GRADE.pattern})[，。； ]*$")
 _LEVEL = phrase("L[123]", re.IGNORECASE)
 
 
+def group_called(words: str) -> str | None:
+    return next((code for code, group in _GROUPS if group.fullmatch(words)), None)
+
+
 def _votes(words: str) -> dict[str, int]:
     words = re.sub("[“”]", "", words)
     if _ENDS_WITH_A_GRADE.search(words) and len(_COUNT_FIRST.findall(words)) == len(_A_GRADE.findall(words)):
