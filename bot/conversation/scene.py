@@ -56,13 +56,13 @@ from bot.language.cards.card_matters import gives_topic
 from bot.language.cards.settling import tells_of_somebody, tells_who_was_there
 from bot.language.choice.kinds import is_talk
 from bot.language.choice.offering import SAY_YES, is_shown_anyway
+from bot.language.context.of_last_week import stretch_of_a_leave
 from bot.language.context.referring import may_point_back, of_this_day
 from bot.language.context.replies import is_own_reminder
 from bot.language.context.short_way import speaks_for_itself
 from bot.language.exactly.doubts import about_leave, misses_oneself, of_his_own_mark
 from bot.language.exactly.gists import has_gist
 from bot.language.exactly.our_words import MEANING
-from bot.language.context.of_last_week import stretch_of_a_leave
 from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
@@ -272,7 +272,8 @@ def _which_leave(message: Message, understanding: Understanding, said: Said, wor
     stretch = stretch_of_a_leave(said)
     if stretch:  # his words may be too private to be kept until the answer
         asked = replace(asked, text=asked.text.replace("是哪一天", f"是{stretch}哪一天"), choices=())
-    if on is None and (stretch or said.length()) and (then := said.aside().span(Tense.FUTURE)):  # 下周请两天假
+    is_within_some_days = on is None and (stretch or said.length())  # 下周请两天假
+    if is_within_some_days and (then := said.aside().span(Tense.FUTURE)):
         days = max(message.today, date.fromisoformat(then["from"])), date.fromisoformat(then["to"])
     whose = message.roster.member_named(message.sender.branch, reading.slots.get("name", ""), message.today)
     coming = [

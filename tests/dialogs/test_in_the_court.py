@@ -6,6 +6,7 @@ from itertools import product
 
 import pytest
 
+from benchmarks import corrected
 from benchmarks.plainly import Court, in_a_court
 from benchmarks.swallowed import SPEAKERS, swallowed
 from bot.conversation import last_look, turn
@@ -27,6 +28,14 @@ def test_a_question_swallows_no_other_matter() -> None:
     def run(work: Work) -> None:
         court = Court(work)
         assert [one for name in SPEAKERS for one in swallowed(court, name, one_of=3)] == []
+
+    in_a_court(run)
+
+
+def test_two_corrections_in_one_message_do_what_they_do_one_by_one() -> None:
+    def run(work: Work) -> None:
+        court = Court(work)
+        assert [one for card in corrected.CARDS for one in corrected.missed(court, card, one_of=40)] == []
 
     in_a_court(run)
 
