@@ -16,7 +16,8 @@ from bot.domain.activity import COUNTED, THERE, Activity, Event, Presence
 from bot.domain.measures.study_hours import credit
 from bot.domain.people import Person
 from bot.domain.refusal import NotAllowed, NotFound
-from bot.language.intents import Choice, Intent
+from bot.language.cards.choosing import CAME
+from bot.language.intents import Choice, Intent, Reading
 from bot.language.marking.cues import Cue
 from bot.language.marking.deed_cues import DeedCue
 from bot.language.slots.home_study import what_was_studied
@@ -35,10 +36,16 @@ def log_study(message: Message, work: Work) -> Reply | Question:
         return _own_make_up(message, work)
     if (missed := _only_one_owed(message, work, on)) is not None:
         return _own_make_up(replace(message, slots={**message.slots, "date": missed.isoformat()}), work)
+    if _may_have_made_up(message, work, on):
+        made_up = Choice("自己补的", readings=(Reading(Intent.MAKE_UP, message.slots),))
+        return Question(
+            f"请问{wording.day(on)}的学习您是参加了，还是后来自己补的？",
+            (Choice(CAME, {"alone": False}), made_up),
+        )
     instead = _make_room(message, work)
     minutes, topic = message.slots.get("minutes"), what_was_studied(message.slots.get("topic", ""))
     if _has_asked_for_leave(message, work, on):
-        choices = (Choice("自己学的", {"alone": True}), Choice("去参加了", {"alone": False}))
+        choices = (Choice("自己学的", {"alone": True}), Choice(CAME, {"alone": False}))
         return Question(
             f"{'今天' if on == message.today else wording.day(on)}的学习您请了假。请问是自己学的，还是参加了？",
             choices,
@@ -205,6 +212,16 @@ def _was_on_leave(message: Message, work: Work, on: date) -> bool:
         return False
     marks = work.records.attended(message.sender.account, on, on)
     return any(one.event is Event.FRIDAY_STUDY and mark.presence is Presence.ON_LEAVE for one, mark in marks)
+
+
+def _may_have_made_up(message: Message, work: Work, on: date) -> bool:
+    """礼拜五那个我学完了, days later: nothing tells that he was there, and attendance is not guessed."""
+    is_open = on < message.today and not message.confirmed and {"alone", INSTEAD}.isdisjoint(message.slots)
+    if not is_open or not message.says(DeedCue.GOT_THROUGH_IT) or message.says(Cue.TOOK_PART):
+        return False
+    by = message.sender
+    is_known = any(one.event is Event.FRIDAY_STUDY for one, _ in work.records.attended(by.account, on, on))
+    return not is_known and study.is_study_day(work, message.house.calendar, by.branch, on)
 
 
 def _has_asked_for_leave(message: Message, work: Work, on: date) -> bool:

@@ -67,7 +67,7 @@ def agrees_to_the_guess(text: str, waiting: Waiting) -> bool:
 
 
 def offered(text: str, waiting: Waiting) -> int | None:
-    """The choice whose label was tapped or typed, word for word."""
+    """The choice whose label was tapped or typed, word for word; or that a plain yes or no to the question means."""
     words = text.strip(" 。.，,")
     if waiting.choices and agrees_to_the_guess(words, waiting):
         return 0
@@ -75,7 +75,26 @@ def offered(text: str, waiting: Waiting) -> int | None:
         return 0
     if len(waiting.choices) == 1 and waiting.question.endswith("的假吗？") and _YES_TO_LEAVE.fullmatch(words):
         return 0
-    return next((at for at, choice in enumerate(waiting.choices) if choice.label == words), None)
+    labels = [choice.label for choice in waiting.choices]
+    return labels.index(words) if words in labels else _whether_he_came(clean(words), labels)
+
+
+CAME = "去参加了"
+"""The one of two choices by which somebody is recorded as having been there."""
+_HE_CAME = phrase(
+    "(?:[我是都对嗯，]|当时|那天|当然|肯定)*(?:(?:[去来到在]|参加|现?场)+[了的过啊呀哈，]*){1,3}"
+)
+_HE_DID_NOT = phrase(
+    "(?!.*(?:[假？吗他她]|不是|撤|取消))(?=.{0,20}$).*(?:没[有能去来]{0,2}(?:参加|[去来到赶])|(?:自己|在家|后来)[^，]{0,3}[学看读补])"
+)
+
+
+def _whether_he_came(words: str, labels: Sequence[str]) -> int | None:
+    """我去了的; 本来想参加的，没赶上"""
+    if len(labels) != 2 or CAME not in labels:
+        return None
+    came = labels.index(CAME)
+    return 1 - came if _HE_DID_NOT.match(words) else came if _HE_CAME.fullmatch(words) else None
 
 
 A_PLACE = 4
@@ -108,6 +127,11 @@ def chosen(words: str, waiting: Waiting) -> int | None:
             "另" in bare or (denied[0] == bare and "哪一位" in waiting.question)
         )
         return 1 - wrong if right is None and wrong is not None and is_the_other else right
+    if (unwanted := _unwanted(bare, labels)) is not None:
+        rest = _IDLE.sub("", bare.replace(unwanted[0], ""))
+        others = [at for at, label in enumerate(labels) if unwanted["it"] not in label]
+        right = chosen(rest, waiting) if rest else others[0] if len(labels) == 2 and others else None
+        return right if right in others else None
     fitting = [
         at for at, label in enumerate(labels) if _stands_in(label, bare) or (len(bare) > 1 and bare in label)
     ]
@@ -118,6 +142,18 @@ def chosen(words: str, waiting: Waiting) -> int | None:
     ):
         return stressed[0]
     return _by_its_own_words(bare, labels)
+
+
+_A_NO = phrase("(?<![有是要])(?:没[有能]?|未|不[要用想]?|别)(?P<it>[^,。!; 了]{2})")
+_IDLE = phrase("^[我那就,。 ]+|[了过,。 ]+$")
+
+
+def _unwanted(words: str, labels: Sequence[str]) -> re.Match[str] | None:
+    """没参加 shares its words with 参加了, and is the last thing to choose it."""
+    for found in _A_NO.finditer(words):
+        if any(found["it"] in one for one in labels) and not any(found[0] in one for one in labels):
+            return found
+    return None
 
 
 AFTER_ALL = phrase("[^，。 ]{1,4}[，。 ]+[哦啊]?(?:不对|错了|不)[，。 ]+是?([^，。 ]{1,4})。?")

@@ -1,6 +1,6 @@
 """不是退回，是验收通过; 是不同意: said to the card of a decision, the opposite word is no yes, however it begins [decision 54]."""
 
-from bot.language.cards.plain_choice import is_a_plain_choice
+from bot.language.cards.plain_choice import is_a_plain_choice, turns_it_down
 from bot.language.context import stretches, verdicts
 from bot.language.context.pointing import may_be_problems
 from bot.language.context.standing_apart import key
@@ -105,6 +105,8 @@ def _with_one_changed(said: Said, cards: tuple[Reading, ...]) -> tuple[Reading, 
 def against_the_question(said: Said, waiting: Waiting, answer: Settled) -> Settled:
     """通过 — 哪一条？ — 4号不行: he names one, and does not choose it."""
     asked = (answer.readings or waiting.readings)[0].intent
+    if answer.how in (Settles.ANSWER, Settles.CONFIRM) and turns_it_down(said, asked):
+        return Settled(Settles.ASIDE)
     is_which = waiting.choices or {"item", "name"}.isdisjoint(waiting.readings[0].slots)
     if answer.how is not Settles.ANSWER or not is_which or is_a_plain_choice(said, waiting, asked):
         return answer
