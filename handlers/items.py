@@ -60,16 +60,19 @@ def query_items(message: Message, work: Work) -> Reply | Question:
     if len(several := message.slots.get(OF_BRANCHES, ())) > 1:
         return _everywhere(message, work, state, several)
     looks_everywhere = bool(message.sender.roles & problems.LOOKS_EVERYWHERE)
-    if branch == message.sender.branch and looks_everywhere and not _says_own(message):
+    if branch == message.sender.branch and looks_everywhere and not _says_own(message, state):
         branch = ALL  # who looks after all branches, and names none, asks about all
     return _everywhere(message, work, state) if branch == ALL else _of_branch(message, work, branch, state)
 
 
-def _says_own(message: Message) -> bool:
+def _says_own(message: Message, state: str) -> bool:
+    """Where problems wait for a decision, 我们 are those who decide."""
     keeps = permissions.may_answer(message.sender, message.sender.branch, message.today)
     if keeps and message.says(ProblemCue.HIS_PROBLEMS):
         return True
-    is_ours = message.says(Cue.OURS) and not message.says(Cue.WAITS_FOR_US)
+    decides = state in ("submitted", "extension", "objection") and not keeps
+    is_the_organ = message.says(Cue.WAITS_FOR_US) or (decides and not message.particulars.names("支部"))
+    is_ours = message.says(Cue.OURS) and not is_the_organ
     return is_ours or message.particulars.names(message.branch.name, message.branch.short_name)
 
 

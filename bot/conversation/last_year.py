@@ -144,7 +144,7 @@ def _is_of_a_year(one: Reading) -> bool:
         return about in _YEARLY or (about == "held" and "period" in one.slots)
     if one.intent is Intent.EXPORT:
         return one.slots.get("document") in _OF_A_WHOLE_YEAR and "period" not in one.slots
-    is_a_veto = one.intent is Intent.QUERY_RULE and about == "veto" and "branch" in one.slots
+    is_a_veto = one.intent is Intent.QUERY_RULE and about == "veto"
     return is_a_veto or (
         one.intent in _OF_POINTS and about in (None, "few_stars", "weak_spots", "worst", "star_counts")
     )

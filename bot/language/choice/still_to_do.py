@@ -76,6 +76,8 @@ def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Readin
     if not found and _PROMISED[Intent.LOG_TALK].search(said.words) and said.has(_WITH_SOMEBODY):
         said.questions.clear()
         return [Reading(Intent.OTHER, {"kind": NOT_YET})]
+    if not found and not said.questions and _HE_WILL_TELL.search(said.words) and "学" in said.words:
+        return [Reading(Intent.OTHER, {"kind": NOT_YET})]
     if not found or any(one != found[0] for one in found):
         return found
     one = found[0]

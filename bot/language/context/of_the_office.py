@@ -83,12 +83,14 @@ def upheld_in_part(words: str) -> str:
     return found["how"] if found else ""
 
 
-_ALL_INSTEAD = phrase(f"不是(?:只要)?{BRANCH}的?[，。 ].*(?:全部|所有|全院|各)")
+_NOT_THAT_ONE, _EVERY = f"不(?:是(?:只要)?|[只光止]是?要?){BRANCH}的?", "(?:全部|所有|全院|各)"
+_ALL_INSTEAD = phrase(f"{_NOT_THAT_ONE}[，。 ].*{_EVERY}|{_EVERY}.*[，。 ]{_NOT_THAT_ONE}。?$")
+_AND_NOT_THAT_ONE = phrase(f"[，。 ]{_NOT_THAT_ONE}。?$")
 _OF_SOME = phrase(f"{BRANCH}|{NAME}|[我咱他她]|组|批")
 
 
 def wants_all_instead(said: Said) -> bool:
-    return said.has(_ALL_INSTEAD)
+    return said.has(_ALL_INSTEAD) or (said.first(BRANCH) == ALL and said.has(_AND_NOT_THAT_ONE))
 
 
 def is_of_his_own(said: Said) -> bool:

@@ -21,10 +21,12 @@ _ON_HIS_BEHALF = (
 )
 """给书记说一下 is to tell him; 李娜让我报一下 may be of either."""
 _TOOK_PART = f"^{_WHO}{_BETWEEN}(?:[忘漏]了?记?签|(?:参加|[到来去])了(?:。?$|[，。 ](?:忘|没签|签个?到|补))|自?学了|自学)"
+_BESIDE_HIM = "[坐在站]我(?:旁边|边上|身边|跟前|[前后]面)"
+_HAS_COME_TOO = f"^{_WHO}也[到来]了[，。 ]?(?:{_BESIDE_HIM}|[他她]|手机)"
 _WAYS = {
     deed: tuple(map(phrase, (*ways, *_ON_HIS_BEHALF)))
     for deed, ways in {
-        Intent.CHECK_IN: (_TOOK_PART,),
+        Intent.CHECK_IN: (_TOOK_PART, _HAS_COME_TOO),
         Intent.LOG_STUDY: (_TOOK_PART, f"^[给替帮]{_WHO}登?记(?:.?下)?{_BETWEEN}自学"),
         Intent.MAKE_UP: (f"^{_WHO}{_BETWEEN}补[学完了]",),
         Intent.LOG_TALK: (f"^(?!{NAME}[、和跟与]){_WHO}{_BETWEEN}[跟和找与]{NAME}[谈聊]",),

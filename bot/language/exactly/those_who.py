@@ -26,6 +26,11 @@ _OF_THE_YEAR = ("volunteering", "hours", "talk")
 _URGED = phrase(
     "(?:[请你]|帮我|麻烦)*(?:提醒|催)一?[下催]?(?!我(?![们组]))(?=[^，。：]*(?:[没未]|不[够满足]|[逾超过]期))[^，。：]{2,18}的(?:同志|人|党员)?们?[吧。]*"
 )
+_NAMED_FIRST = phrase(
+    "(?=[^，。：,]*(?:[没未]|不[够满足]))[^，。：,]{2,14}的(?:[那这]?[几两三四五六七八九十0-9]+[位个名])?(?:同志|人|党员)?们?[，, ]?"
+    "(?:[请你都]|帮我|麻烦|分别|挨个)*(?:提醒|催)一?[下催]?(?:本人|他们)?(?:[，,][^，。,别不]{0,6}补[足上齐够])?[吧。]*"
+)
+"""学时不够的五位同志，请分别提醒本人"""
 _WHO_IS_THERE = phrase("(?:今天|现在)?都?(?:谁[到来]|(?:已经?)?签到的有(?:谁|哪些人))了?[呀啊？。]*")
 _TOO_LATE = phrase("补[学课][^，。]{0,2}[逾超过]了?期")
 _ASKS_WHO = phrase("谁|哪些|哪几|有没有|名单")
@@ -37,7 +42,7 @@ _DEED = "补|签|[到来交写谈评做满]|参加"
 _HAVE_DONE = phrase(
     f"(?:{_WHO})都?(?:已经?)?(?:{_DEED})[^，。]{{0,3}}[了过]|已经?[^，。]{{0,4}}(?:{_DEED}).*(?:{_WHO})|(?:[到来]了|完成的|(?<![不没未])达标的|(?<![不没未])满.次的)有?(?:{_WHO})"
 )
-LONGEST = 30
+LONGEST = 36
 
 
 def asks_who_has(words: str) -> bool:
@@ -50,10 +55,11 @@ def those_who(text: str, read: Understanding, whole: Callable[[str], Said]) -> U
     if len(text) > LONGEST or len(read.readings) != 1 or read.readings[0].intent is Intent.REFUSE_SECRET:
         return None
     duty = next((code for code, words in _DUTIES.items() if words.search(text)), None)
-    if duty not in (None, "pledge") and _URGED.fullmatch(text):
+    if duty not in (None, "pledge") and (_URGED.fullmatch(text) or _NAMED_FIRST.fullmatch(text)):
         said = whole(text)
         oversees = said.speaker.roles & OVERSEEING and not said.known() and not _ALL_BUT.search(text)
-        if oversees and duty in _OF_THE_YEAR and (where := said.first(BRANCH)) not in (None, OWN):
+        where = said.first(BRANCH) or (None if said.speaker.offices else ALL)
+        if oversees and duty in _OF_THE_YEAR and where not in (None, OWN):
             named = [one for one in said.values(BRANCH) if one not in (ALL, OWN)]
             return Understanding((reading(Intent.NOTIFY, what=duty, branch=where, branches=named or None),))
         is_plain = (

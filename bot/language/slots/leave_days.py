@@ -5,6 +5,7 @@ from datetime import date, timedelta
 
 from bot.language.marking.days import Day, DaySpan, Tense, monday, nearest_weekday
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD
+from bot.language.marking.numbers import small
 from bot.language.marking.said import FRIDAY, Said
 from bot.language.marking.times import Length
 from bot.language.phrase import phrase
@@ -94,6 +95,8 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
         return {"from": said.resolve(said.marks.value(since[1]), Tense.FUTURE)}
     has_just_been = said.today.isoweekday() in _SOON_AFTER_FRIDAY and said.has(_FORGOT_TO_ASK)
     tense = Tense.PAST if has_just_been or said.has(_PAST_MISS) else Tense.FUTURE
+    if tense is Tense.FUTURE and (sunday := _end_of_these_weeks(said)):
+        return {"from": said.today, "to": sunday}
     if said.has(_ALL_FROM_NOW) and (ahead := said.aside().span(Tense.FUTURE)) and tense is Tense.FUTURE:
         return {"from": said.today, "to": date.fromisoformat(ahead["to"])}
     if (until := _ALL_UNTIL.match(said.text)) and tense is Tense.FUTURE:
@@ -179,6 +182,18 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
     if period is not None and not (study and named is not None and named.unit == "week"):
         return {"from": date.fromisoformat(period["from"]), "to": date.fromisoformat(period["to"])}
     return {}
+
+
+_THESE_WEEKS = phrase("这([两二三2-3])个?(?:周|礼拜|星期)的?(?:周五)?学习我?都")
+
+
+def _end_of_these_weeks(said: Said) -> date | None:
+    """周四做手术，这两周的学习都请假: the day only tells why. On a weekend they begin with the next."""
+    weeks = _THESE_WEEKS.search(said.words)
+    if weeks is None or said.has(RANGE):
+        return None
+    first = nearest_weekday(said.today, FRIDAY, Tense.FUTURE)
+    return monday(first) + timedelta(weeks=small(weeks[1]), days=-1)
 
 
 def _is_from_now(said: Said) -> bool:
