@@ -97,12 +97,14 @@ class Inbox:
     def answers(self, to: str, since: datetime, most: int) -> list[tuple[Reply, datetime]]:
         """The same of several, newest first. A courtesy is no answer."""
         most += self._overlooked
-        for so_many in (most, most + IN_PASSING):
-            rows = _last_answer(self._work.connection, to=to, since=since, most=so_many)
-            found = [(one, at) for answer, at in rows if (one := reply_from_json(answer)) not in COURTESIES]
-            if len(found) == len(rows):
-                break
+        found = self._answers(to, since, most)
+        if any(one in COURTESIES for one, _ in found):
+            found = [one for one in self._answers(to, since, most + IN_PASSING) if one[0] not in COURTESIES]
         return found[self._overlooked : most]
+
+    def _answers(self, to: str, since: datetime, most: int) -> list[tuple[Reply, datetime]]:
+        rows = _last_answer(self._work.connection, to=to, since=since, most=most)
+        return [(reply_from_json(answer), at) for answer, at in rows]
 
     @contextmanager
     def overlooking(self, newest: int) -> Iterator[None]:
