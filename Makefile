@@ -30,8 +30,8 @@ check: lint test  ## lint and test
 cover: $(MADE)-dev ## tests with branch coverage
 	@$(BIN)/python -m coverage run -m pytest -q && $(BIN)/python -m coverage report
 
-reader: $(MADE)-dev ## what the bot has learnt, after a change of learning/ or of what it looks at
-	@for tables in reader twice abridging edits settling relays records sequels described cast; do $(BIN)/python -m learning.$$tables || exit; done
+reader: $(MADE)-dev ## what the bot has learnt, after a change of learning/ or of what it looks at: half an hour
+	@$(BIN)/python -m learning
 
 papers: $(MADE)-dev ## the shipped Word templates, after a change of bot/documents/papers/drafts.py
 	@$(BIN)/python -m bot.documents.papers.drafts

@@ -31,22 +31,16 @@ Timed = tuple[list[Understanding], list[float]]
 """The readings, and the seconds that each took."""
 
 
-def timed(roster: Path, said: Sequence[Spoken], *, warm: bool = True) -> Timed:
-    """As this process reads them; twice if `warm`, since patterns are compiled when they are first used."""
-    people, calendar, standard = read_roster(roster).roster, load_calendar(), shipped_standard()
+def timed(roster: Path, said: Sequence[Spoken]) -> Timed:
+    """As this process reads them."""
+    people = read_roster(roster).roster
     by_account = {person.account: person for person in people.people}
-
-    def read(messages: Sequence[Spoken]) -> Timed:
-        reader, found, seconds = Reader(people, calendar, standard), [], []
-        for text, account, at in messages:
-            began = process_time()
-            found.append(reader.read(text, by_account[account], at))
-            seconds.append(process_time() - began)
-        return found, seconds
-
-    if warm:
-        read(said)
-    return read(said)
+    reader, found, seconds = Reader(people, load_calendar(), shipped_standard()), [], []
+    for text, account, at in said:
+        began = process_time()
+        found.append(reader.read(text, by_account[account], at))
+        seconds.append(process_time() - began)
+    return found, seconds
 
 
 def its_last_day() -> str:
@@ -66,10 +60,10 @@ def unpacked(revision: str) -> Iterator[Path | None]:
         yield Path(folder) if archive else None
 
 
-def by_the_program(program: Path, roster: Path, said: Sequence[Spoken], *, warm: bool = True) -> Timed:
+def by_the_program(program: Path, roster: Path, said: Sequence[Spoken]) -> Timed:
     """Like `timed`. Its questions offer no readings."""
     answered = subprocess.run(
-        [sys.executable, "-P", __file__, str(roster), *["warm"] * warm],
+        [sys.executable, "-P", __file__, str(roster)],
         input=json.dumps([(text, account, at.isoformat()) for text, account, at in said]).encode(),
         env={**os.environ, "PYTHONPATH": str(program)},
         stdout=subprocess.PIPE,
@@ -96,7 +90,7 @@ def _git(*words: str) -> bytes:
 
 def main() -> None:
     said = [(text, account, datetime.fromisoformat(at)) for text, account, at in json.load(sys.stdin)]
-    found, each = timed(Path(sys.argv[1]), said, warm="warm" in sys.argv[2:])
+    found, each = timed(Path(sys.argv[1]), said)
     told = [([(one.intent, dict(one.slots)) for one in read.readings], read.question) for read in found]
     json.dump([told, each], sys.stdout)
 

@@ -17,13 +17,15 @@ from benchmarks import grammar
 from bot.language.choice.offering import CARDS
 from bot.language.exactly import gists, two_answers
 from bot.language.intents import WRITES, Intent, Reading, Understanding
-from bot.language.weighed import dictation, free_words
+from bot.language.phrase import compile_all
+from bot.language.weighed import dictation, free_words, weighing
 from learning import stories
 from learning.examples import ROSTER, WAITING, Line, comparable, lines, names, reader
 from learning.reader import tables
 
 UNSEEN = Path(__file__).parent / "unseen"
 WORDY = "wordy-blind"
+TO_WARM_UP = ("mix-5a", "mix-5b", "mix-5c", "hard-11")
 HEAD = "collection        messages  read by   exact  one tap  needless  unmeant  in detail  µs median    p99"
 LEGEND = """one tap: exact, or one of three buttons is.  needless: asked, where a person would not.
 unmeant, in detail: written without question or card, and not meant at all, or with a wrong slot."""
@@ -40,20 +42,26 @@ def main() -> None:
     if unknown := set(arguments.names) - {*unseen, *corpora}:
         parser.error(f"no such collection: {', '.join(sorted(unknown))}")
     wanted = arguments.names or (unseen if arguments.unseen else [*unseen, *corpora])
+    compile_all()  # as `fivestar parse --batch` does
+    weighing.load_all()
     with grammar.unpacked(grammar.its_last_day()) as old:
         print(
             LEGEND, HEAD if old else f"This copy has no history: the grammar is left out.\n{HEAD}", sep="\n"
         )
         for name in sorted(wanted, key=lambda one: one in corpora):  # the shipped weights first
             if name in corpora:
-                dict(
-                    tables(
-                        without=name, but=(dictation.TABLE, gists.TABLE, two_answers.TABLE, free_words.TABLE)
-                    )
-                )
+                learn_without(name)
             said = list(lines(name) if name in corpora else never_learnt(name))
             for row in rows(said, old):
                 print(f"{name:18}{len(said):8}  {row}", flush=True)
+
+
+def learn_without(corpus: str) -> None:
+    """This process reads by those tables from then on."""
+    for name, packed in tables(
+        corpus, but=(dictation.TABLE, gists.TABLE, two_answers.TABLE, free_words.TABLE)
+    ):
+        weighing.IN_USE[name] = weighing.Table(packed)
 
 
 def collections() -> tuple[list[str], list[str]]:
@@ -67,14 +75,17 @@ def never_learnt(name: str) -> Iterator[Line]:
 
 
 def rows(said: Sequence[Line], old: Path | None) -> Iterator[str]:
-    spoken = [(line.text, line.speaker.account, line.at) for line in said]
+    """Each is timed when it is read for the first time, behind other messages that have warmed the program up."""
+    texts = {line.text for line in said}
+    before = [line for name in TO_WARM_UP for line in lines(name) if line.text not in texts]
+    spoken = [(line.text, line.speaker.account, line.at) for line in (*before, *said)]
     yield f"weights{_measured(said, *grammar.timed(ROSTER, spoken))}"
     if old is not None:
         yield f"grammar{_measured(said, *grammar.by_the_program(old, ROSTER, spoken))}"
 
 
 def _measured(said: Sequence[Line], read: Sequence[Understanding], seconds: Sequence[float]) -> str:
-    pairs = list(zip(said, read, strict=True))
+    pairs, seconds = list(zip(said, read[-len(said) :], strict=True)), seconds[-len(said) :]
     exact = sum(is_exact(line, one.readings) for line, one in pairs)
     one_tap = sum(is_exact(line, one.readings) or _is_offered(line, one) for line, one in pairs)
     needlessly = sum(one.asked is not None and not line.unclear for line, one in pairs)

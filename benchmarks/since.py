@@ -49,8 +49,8 @@ def compared(program: Path, said: Sequence[Line]) -> list[Compared]:
     """Both read at the same time, each in its process."""
     spoken = [(line.text, line.speaker.account, line.at) for line in said]
     with ThreadPoolExecutor(1) as beside:
-        then = beside.submit(grammar.by_the_program, program, ROSTER, spoken, warm=False)
-        now, _ = grammar.timed(ROSTER, spoken, warm=False)
+        then = beside.submit(grammar.by_the_program, program, ROSTER, spoken)
+        now, _ = grammar.timed(ROSTER, spoken)
     return [Compared(*one) for one in zip(said, then.result()[0], now, strict=True)]
 
 

@@ -1,12 +1,10 @@
 """What teaches which clauses a message is better read without (bot/language/pruning/abridging.py).
 
-python -m learning.abridging    writes the weights; those of learning/reader.py and learning/twice.py are made first
-
 No clause is labelled: every cut of every message is read, and is right where the message's own label comes of it.
 """
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from dataclasses import dataclass
 from datetime import datetime
@@ -20,14 +18,13 @@ from bot.language.intents import WRITES, Intent, Understanding
 from bot.language.marking.said import Said
 from bot.language.pruning.standing import Read
 from bot.language.understand import Reader
-from bot.language.weighed import cuts, cutting
+from bot.language.weighed import cutting
 from bot.language.weighed.cuts import Cut, Wordy
 from bot.language.weighed.weighing import YES, Noticed, Table
 from bot.standards import shipped_standard
 from learning import conversations, corrections, house, stories, ways
-from learning.examples import CORPORA, WAITING, Line, comparable, lines, names, roster
-from learning.further import made_from, write, yes_or_no
-from learning.tables import Lesson, learnt
+from learning.examples import CORPORA, WAITING, Line, comparable, lines, lot, names, roster
+from learning.tables import Lesson, Made, learnt, yes_or_no
 
 FACT, FOLDS = 0.2, 3
 MOST = {
@@ -122,7 +119,7 @@ def _of_its_clauses(one: Tried) -> list[Lesson]:
 
 
 def _learnt(table: str, lessons: Iterable[Lesson], only: str = "") -> bytes:
-    return learnt(list(lessons), FACT, fingerprint(), only=only, most=MOST[table])
+    return learnt(list(lessons), FACT, only=only, most=MOST[table])
 
 
 def of_wholes(tried: Sequence[Tried]) -> bytes:
@@ -139,19 +136,19 @@ def _at_first_sight(noticed: Noticed, gains: bool) -> Lesson:
 def of_clauses(tried: Sequence[Tried]) -> tuple[bytes, list[cutting.Parts]]:
     """The table; and each message weighed by one that has not seen it, as a stranger's will be."""
     each = [_of_its_clauses(one) for one in tried]
+    folds = [lot(one.message.said.words, FOLDS) for one in tried]
 
     def without(fold: int | None) -> bytes:
-        taught = (each[at] for at, one in enumerate(tried) if one.teaches_clauses and at % FOLDS != fold)
+        taught = (each[at] for at, one in enumerate(tried) if one.teaches_clauses and folds[at] != fold)
         return _learnt(cutting.CLAUSES, chain.from_iterable(taught))
 
     blind = [Table(without(fold)) for fold in range(FOLDS)]
     return without(None), [
-        [blind[at % FOLDS].weighed(one.words, one.facts) for one in lessons]
-        for at, lessons in enumerate(each)
+        [blind[folds[at]].weighed(one.words, one.facts) for one in lessons] for at, lessons in enumerate(each)
     ]
 
 
-def of_cuts(tried: Sequence[Tried], weighed: Sequence[cutting.Parts]) -> Iterator[tuple[str, bytes]]:
+def of_cuts(tried: Sequence[Tried], weighed: Sequence[cutting.Parts]) -> Made:
     at_first_sight, when_read = [], []
     for one, parts in zip(tried, weighed, strict=True):
         for cut in cutting.thinkable(one.message, parts):
@@ -180,21 +177,12 @@ def corpora() -> list[Path]:
     return [*stories.files("wordy"), *common, *sorted((CORPORA / "twice").glob("*.jsonl"))]
 
 
-def fingerprint() -> str:
-    return made_from(corpora(), (cuts.__file__, cutting.__file__, __file__))
-
-
-def main() -> None:
+def tables() -> Made:
     with ProcessPoolExecutor() as both:
         whole = both.submit(to_be_left_whole)
         tried = [*chain.from_iterable(both.map(of_a_corpus, corpora())), *whole.result()]
     packed, weighed = of_clauses(tried)
-    write(cutting.CLAUSES, packed)
-    write(cutting.WORDY, of_wholes(tried))
-    write(cutting.MISREAD, of_misreadings(tried, weighed))
-    for table in of_cuts(tried, weighed):
-        write(*table)
-
-
-if __name__ == "__main__":
-    main()
+    yield cutting.CLAUSES, packed
+    yield cutting.WORDY, of_wholes(tried)
+    yield cutting.MISREAD, of_misreadings(tried, weighed)
+    yield from of_cuts(tried, weighed)

@@ -1,7 +1,4 @@
-"""What teaches which part a name, a day, an hour or a room plays (bot/language/weighed/cast.py, replanning.py).
-
-python -m learning.cast    writes the weights
-"""
+"""What teaches which part a name, a day, an hour or a room plays (bot/language/weighed/cast.py, replanning.py)."""
 
 from collections.abc import Iterator, Sequence
 from pathlib import Path
@@ -11,8 +8,7 @@ from bot.language.weighed import cast, replanning
 from bot.language.weighed.cast import Bound, Recorded
 from bot.language.weighed.weighing import YES, Noticed
 from learning import house, stories
-from learning.further import made_from, write, yes_or_no
-from learning.tables import Lesson, learnt
+from learning.tables import Lesson, Made, learnt, yes_or_no
 
 FACT, FAINT = 0.2, {cast.CONCERNED: 0.22, cast.HOW: 0.33, cast.BOUNDS: 0.26, replanning.TABLE: 0.22}
 RECORDED = dict(zip("假缺迟到不换也", Recorded, strict=True))
@@ -51,35 +47,22 @@ def _lesson(noticed: Noticed, answer: str) -> Lesson:
     return Lesson("", tuple(noticed[0]), tuple(noticed[1]), answer)
 
 
-def tables(names: Sequence[Path], days: Sequence[Path], plans: Sequence[Path]) -> Iterator[tuple[str, bytes]]:
+def tables() -> Made:
+    names, days, plans = map(stories.files, KINDS)
     each = [
         (said, at, how.get(who)) for said, how in of_people(names) for who, at in cast.people(said).items()
     ]
     whether = [yes_or_no(cast.of_one_named(said, at), how is not None) for said, at, how in each]
-    yield cast.CONCERNED, learnt(whether, FACT, fingerprint(), FAINT[cast.CONCERNED], only=YES)
+    yield cast.CONCERNED, learnt(whether, FACT, FAINT[cast.CONCERNED], only=YES)
     stands = [_lesson(cast.of_how_he_stands(said, at), how) for said, at, how in each if how is not None]
-    yield cast.HOW, learnt(stands, FACT, fingerprint(), FAINT[cast.HOW], telling=True)
+    yield cast.HOW, learnt(stands, FACT, FAINT[cast.HOW], telling=True)
     bounds = [
         _lesson(cast.of_a_day(said, at, last), one)
         for said, its in of_days(days)
         for (at, one), last in zip(its.items(), [Bound.NONE, *its.values()], strict=False)
     ]
-    yield cast.BOUNDS, learnt(bounds, FACT, fingerprint(), FAINT[cast.BOUNDS])
+    yield cast.BOUNDS, learnt(bounds, FACT, FAINT[cast.BOUNDS])
     yield (
         replanning.TABLE,
-        learnt(list(of_plans(plans)), FACT, fingerprint(), FAINT[replanning.TABLE], only=YES),
+        learnt(list(of_plans(plans)), FACT, FAINT[replanning.TABLE], only=YES),
     )
-
-
-def fingerprint() -> str:
-    files = [file for kind in KINDS for file in stories.files(kind)]
-    return made_from(files, (cast.__file__, replanning.__file__, __file__))
-
-
-def main() -> None:
-    for table, packed in tables(*map(stories.files, KINDS)):
-        write(table, packed)
-
-
-if __name__ == "__main__":
-    main()

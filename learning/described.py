@@ -1,7 +1,4 @@
-"""What teaches whether a file is wanted, and which (bot/language/weighed/described.py).
-
-python -m learning.described    writes the weights
-"""
+"""What teaches whether a file is wanted, and which (bot/language/weighed/described.py)."""
 
 from collections.abc import Iterator, Sequence
 from pathlib import Path
@@ -12,10 +9,9 @@ from bot.language.marking.said import Said
 from bot.language.weighed import described
 from bot.language.weighed.weighing import YES
 from learning import conversations, house, stories
-from learning.further import made_from, write, yes_or_no
 from learning.house import SURELY
 from learning.reader import messages
-from learning.tables import Lesson, learnt
+from learning.tables import Lesson, Made, learnt, yes_or_no
 
 FACT, FAINT = 0.2, {described.WHETHER: 0.26, described.WHICH: 0.28}
 NO_FILE = "none"
@@ -51,28 +47,16 @@ def _may_be_taken_for_one(said: Said) -> bool:
     return is_short and bool(said.speaker.offices or said.speaker.roles)
 
 
-def tables(told: Sequence[Described]) -> Iterator[tuple[str, bytes]]:
+def tables() -> Made:
+    told = [*of_the_hands(stories.files("files")), *of_other_matters()]
     whether = [
         yes_or_no(described.of_the_wish(said), key != NO_FILE, counts * (1 if key == NO_FILE else A_WISH))
         for key, said, counts in told
     ]
-    yield described.WHETHER, learnt(whether, FACT, fingerprint(), FAINT[described.WHETHER], only=YES)
+    yield described.WHETHER, learnt(whether, FACT, FAINT[described.WHETHER], only=YES)
     which = [
         Lesson("", tuple(described.of_the_document(said)[0]), (), key, counts)
         for key, said, counts in told
         if key != NO_FILE
     ]
-    yield described.WHICH, learnt(which, FACT, fingerprint(), FAINT[described.WHICH], telling=True)
-
-
-def fingerprint() -> str:
-    return made_from(stories.files("files"), (described.__file__, __file__))
-
-
-def main() -> None:
-    for table, packed in tables([*of_the_hands(stories.files("files")), *of_other_matters()]):
-        write(table, packed)
-
-
-if __name__ == "__main__":
-    main()
+    yield described.WHICH, learnt(which, FACT, FAINT[described.WHICH], telling=True)

@@ -1,21 +1,17 @@
-"""What teaches how a card stands after a message (bot/language/cards/editing.py): the cards as they were labelled afterwards.
-
-python -m learning.edits    writes the weights; those of learning/reader.py are made first
-"""
+"""What teaches how a card stands after a message (bot/language/cards/editing.py): the cards as they were labelled afterwards."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from bot.language.cards import editing, edits, mentions, roll
+from bot.language.cards import editing, edits, roll
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.edits import IN_WORDS, NO_REASON, Alternative, Scene
 from bot.language.intents import Intent, Reading, Settles, Slots, Waiting
 from bot.language.marking.said import Said
 from learning import corrections
 from learning.examples import CORPORA, WAITING, Line, lines, reader
-from learning.further import made_from, write
-from learning.tables import Lesson, learnt
+from learning.tables import Lesson, Made, learnt
 
 FACT, FAINT = 0.2, 0.078
 _OF_THE_CARD = (Settles.AMEND, Settles.ANSWER, Settles.CONFIRM)
@@ -89,14 +85,6 @@ def _corpora() -> list[Path]:
     return sorted(CORPORA.glob(f"{WAITING}*.jsonl"))
 
 
-def fingerprint() -> str:
-    return made_from(_corpora(), (edits.__file__, mentions.__file__, __file__))
-
-
-def main() -> None:
+def tables() -> Made:
     taught = [one for path in _corpora() for line in lines(path.stem) for one in lessons(path.stem, line)]
-    write(editing.TABLE, learnt([*taught, *_of_records()], FACT, fingerprint(), FAINT, only=editing.MEANT))
-
-
-if __name__ == "__main__":
-    main()
+    yield editing.TABLE, learnt([*taught, *_of_records()], FACT, FAINT, only=editing.MEANT)

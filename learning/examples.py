@@ -8,12 +8,15 @@ from decimal import Decimal
 from functools import cache
 from pathlib import Path
 from typing import Any
+from zlib import crc32
 
 from bot.documents.roster import read_roster
 from bot.domain.people import Person, Roster
 from bot.ground.almanac import load_calendar
 from bot.ground.clock import ZONE
 from bot.language.intents import SOFT, Choice, Intent, Reading, Waiting
+from bot.language.marking.said import Said
+from bot.language.slots.fills import FILLS, prepared
 from bot.language.understand import Reader
 from bot.standards import shipped_standard
 
@@ -79,6 +82,16 @@ def _line(row: Mapping[str, Any]) -> Line:
 
 def _reading(given: Mapping[str, Any]) -> Reading:
     return Reading(Intent(given["intent"]), given["slots"])
+
+
+def by_the_rules(said: Said, intent: Intent) -> Sequence[Reading]:
+    """Filled without the table of rivals, for those that are made before it."""
+    return FILLS[intent](prepared(said, intent)) if intent in FILLS else ()
+
+
+def lot(text: str, among: int) -> int:
+    """Always the same for the same words, so that a new line in a corpus changes nothing for the others."""
+    return crc32(text.encode()) % among
 
 
 def comparable(readings: Sequence[Reading]) -> list[str]:

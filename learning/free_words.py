@@ -123,14 +123,16 @@ def _noticed(one: Example) -> list[list[str]]:
     return list(free_words.noticed(one.said, one.told, [each.span for each in known]))
 
 
-def learnt(taught: Sequence[Example], made_from: str, faint: float) -> bytes:
+def learnt(taught: Sequence[Example], faint: float) -> bytes:
     noticed = [_noticed(one) for one in taught]
     seen = Counter(fact for message in noticed for fact in {fact for facts in message for fact in facts})
     now = {fact: [0] * len(ANSWERS) for fact, times in seen.items() if times > SELDOM}
     late = {fact: [0] * len(ANSWERS) for fact in now}
     known = [[[fact for fact in facts if fact in now] for facts in message] for message in noticed]
     order = sorted(
-        (number, crc32(b"%d %d" % (number, at)), at) for number in range(ROUNDS) for at in range(len(taught))
+        (number, crc32(f"{number} {one.said.words}".encode()), at)
+        for number in range(ROUNDS)
+        for at, one in enumerate(taught)
     )
     for step, (_, _, at) in enumerate(order):
         right = _columns(taught[at].spans, len(known[at]))
@@ -150,7 +152,7 @@ def learnt(taught: Sequence[Example], made_from: str, faint: float) -> bytes:
         ]
         for fact in now
     }
-    return packed_weights(mean, ANSWERS, [0.0] * len(ANSWERS), made_from, fact=1.0, faint=faint)
+    return packed_weights(mean, ANSWERS, [0.0] * len(ANSWERS), fact=1.0, faint=faint)
 
 
 def _against(right: int | None, rows: Sequence[Sequence[int]]) -> list[float]:

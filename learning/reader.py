@@ -1,37 +1,27 @@
-"""The weights by which messages are read (bot/language/weights/), from the corpora.
+"""The first tables, which all others lean on: pauses, intents, the parts of a report, gists, seams, rivals, free words."""
 
-python -m learning.reader              writes them
-python -m benchmarks.reading           how they would do on corpora that were left out
-"""
-
-import argparse
-import hashlib
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 from functools import cache
-from pathlib import Path
 
 from bot.domain.people import Person
 from bot.ground.almanac import load_calendar
-from bot.language import weights
 from bot.language.exactly import gists, two_answers
 from bot.language.intents import WRITES, Intent, Reading, Slots
 from bot.language.marking.items import as_items
 from bot.language.marking.said import Said
 from bot.language.slots import tallying
-from bot.language.slots.fills import FILLS, OF_ITEMS, is_study_attended, prepared
+from bot.language.slots.fills import OF_ITEMS, is_study_attended
 from bot.language.slots.tallying import AWAY, NOTHING, ROLES, Tally
 from bot.language.slots.topics import take_topic
 from bot.language.understand import Reader
 from bot.language.weighed import (
-    deeds,
     dictation,
     free_words,
     matters,
     reasons,
-    rivals,
     sifting,
     weighing,
     which,
@@ -42,9 +32,9 @@ from learning import free_words as of_words
 from learning import gists as of_gists
 from learning import rivals as of_rivals
 from learning import two_answers as of_answers
-from learning.examples import CORPORA, WAITING, Line, lines, names, reader
+from learning.examples import WAITING, Line, by_the_rules, lines, names, reader
 from learning.house import PROMISED, SURELY
-from learning.tables import Lesson, learnt
+from learning.tables import Lesson, Made, learnt
 
 FACTS = {
     "pauses": 0.0,
@@ -63,10 +53,9 @@ FACTS = {
 """The tables in the order in which they are made, and what a fact counts in each."""
 FAINT = {"intents": 0.093, "gists": 0.113, "rivals": 0.04, "pauses": 0.3, "words": 0.32, "seams": 0.1}
 """Smaller weights of the large tables are left out."""
-MOST = {"intents": 350_000, "gists": 174_000, "pauses": 74_000}
+MOST = {"intents": 345_000, "gists": 171_000, "pauses": 74_000}
 ONLY = {"pauses": dictation.PAUSE, "seams": matters.CUT, "rivals": sifting.STRAY}
 
-FOLDER = Path(weights.__file__).parent
 UNSIFTED = ("-8", "-9", "-11", "-12", "-13", "-14", "-16", "-17")
 """Nobody has looked for gists in the questions of these corpora, so they do not teach that there are none."""
 FEW = 15
@@ -245,21 +234,6 @@ def _part(slots: Slots, name: str) -> tuple[str, str]:
     return NOTHING, ""
 
 
-_WHAT_IS_NOTICED = (
-    which, gists, matters, seams, dictation, pauses, deeds, slips, rivals, sifting, of_rivals, two_answers, of_answers, of_gists,
-    tallying, weighing, ways, absences, reasons, gatherings, free_words, of_words, conversations,
-)  # fmt: skip
-
-
-def fingerprint() -> str:
-    """Of the corpora and of what is noticed: weights made from others do not belong here."""
-    digest = hashlib.sha256()
-    corpora = [path for path in sorted(CORPORA.rglob("*.[jt]s*")) if not path.name.startswith(WAITING)]
-    for path in [*corpora, *(Path(str(one.__file__)) for one in _WHAT_IS_NOTICED), Path(__file__)]:
-        digest.update(path.read_bytes())
-    return digest.hexdigest()
-
-
 @cache
 def _all_lessons() -> list[tuple[str, Lesson]]:
     taught = list(lessons())
@@ -269,19 +243,16 @@ def _all_lessons() -> list[tuple[str, Lesson]]:
     ]
 
 
-def tables(without: str = "", but: Container[str] = ()) -> Iterator[tuple[str, bytes]]:
-    """The name and the bytes of each table `but` some, learnt `without` one corpus; this process reads by it from then on."""
+def tables(without: str = "", but: Container[str] = ()) -> Made:
+    """Each table `but` some, learnt `without` one corpus."""
     for name in (one for one in FACTS if one not in but):
-        packed = _of_free_words() if name == free_words.TABLE else _learnt(name, without)
-        weighing.IN_USE[name] = weighing.Table(packed)
-        yield name, packed
+        yield name, _of_free_words() if name == free_words.TABLE else _learnt(name, without)
 
 
 def _learnt(name: str, without: str) -> bytes:
     return learnt(
         [lesson for lesson in _lessons_of(name) if lesson.corpus != without],
         FACTS[name],
-        fingerprint(),
         FAINT.get(name, weighing.STEP / 2),
         telling=name == which.TABLE,
         only=ONLY.get(name, ""),
@@ -295,7 +266,7 @@ def _of_free_words() -> bytes:
     labelled = (
         one for _, said, meant in messages(with_slots=True) for one in of_words.of_a_corpus(said, meant)
     )
-    return of_words.learnt([*marked, *labelled, *promised * SURELY], fingerprint(), FAINT[free_words.TABLE])
+    return of_words.learnt([*marked, *labelled, *promised * SURELY], FAINT[free_words.TABLE])
 
 
 def _lessons_of(name: str) -> Iterable[Lesson]:
@@ -336,11 +307,21 @@ def _plainly(said: Said) -> Sequence[Reading]:
     """By the rules alone: the table that is being made is not asked."""
     spoken_for = which.likely(said)
     intent = max(spoken_for, key=spoken_for.__getitem__)
-    return FILLS[intent](prepared(as_items(said) if intent in OF_ITEMS else said, intent))
+    return by_the_rules(as_items(said) if intent in OF_ITEMS else said, intent)
 
 
 def messages(*, with_slots: bool = False) -> Iterator[tuple[str, Said, Sequence[Reading]]]:
     """All that people have said, marked, with its corpus and what it is about."""
+    for corpus, said, meant in _marked(with_slots):
+        yield corpus, replace(said, marks=said.marks.copy(), questions=[]), meant  # who reads it adds to both
+
+
+@cache
+def _marked(with_slots: bool) -> list[tuple[str, Said, Sequence[Reading]]]:
+    return list(_each_marked(with_slots))
+
+
+def _each_marked(with_slots: bool) -> Iterator[tuple[str, Said, Sequence[Reading]]]:
     home, people = at_home(), house.roster()
     for collection in house.collections():
         for one in house.utterances(collection):
@@ -363,15 +344,3 @@ def at_home() -> Reader:
 def _heard(by: Reader, text: str, speaker: Person, at: datetime) -> Said:
     """As it is weighed: with its pauses, in its mood."""
     return dictation.with_its_pauses(by.marked(text, speaker, at)).in_its_mood()
-
-
-def main() -> None:
-    argparse.ArgumentParser(
-        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
-    ).parse_args()
-    for name, packed in tables():
-        (FOLDER / f"{name}.bin").write_bytes(packed)
-
-
-if __name__ == "__main__":
-    main()

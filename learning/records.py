@@ -1,7 +1,4 @@
-"""What teaches whether words correct a record, and which (bot/language/cards/on_record.py).
-
-python -m learning.records    writes the weights
-"""
+"""What teaches whether words correct a record, and which (bot/language/cards/on_record.py)."""
 
 from collections.abc import Iterator
 
@@ -10,9 +7,8 @@ from bot.language.intents import Intent
 from bot.language.weighed.free_words import is_weighed
 from bot.language.weighed.weighing import YES
 from learning import conversations, corrections
-from learning.further import made_from, write, yes_or_no
 from learning.reader import messages
-from learning.tables import Lesson, learnt
+from learning.tables import Lesson, Made, learnt, yes_or_no
 
 FACT, FAINT = 0.3, 0.07
 A_CORRECTION = 3
@@ -33,13 +29,5 @@ def lessons() -> Iterator[Lesson]:
             yield yes_or_no(on_record.of_the_message(said), False)
 
 
-def fingerprint() -> str:
-    return made_from((), (on_record.__file__, corrections.__file__, __file__))
-
-
-def main() -> None:
-    write(on_record.TABLE, learnt(list(lessons()), FACT, fingerprint(), FAINT, only=YES))
-
-
-if __name__ == "__main__":
-    main()
+def tables() -> Made:
+    yield on_record.TABLE, learnt(list(lessons()), FACT, FAINT, only=YES)

@@ -1,7 +1,4 @@
-"""What teaches to whom a word is to be passed on, and which it is (bot/language/weighed/relays.py).
-
-python -m learning.relays    writes the weights
-"""
+"""What teaches to whom a word is to be passed on, and which it is (bot/language/weighed/relays.py)."""
 
 from collections.abc import Iterator
 
@@ -17,9 +14,8 @@ from bot.language.weighed.free_words import Told, is_weighed
 from bot.language.weighed.relays import Stretch
 from bot.language.weighed.weighing import YES
 from learning import conversations, free_words, gists, ways
-from learning.further import made_from, write, yes_or_no
 from learning.reader import at_home, messages
-from learning.tables import Lesson, learnt
+from learning.tables import Lesson, Made, learnt, yes_or_no
 
 FACT, FAINT = 0.25, 0.088
 MEANT = 2
@@ -82,15 +78,7 @@ _ASKS_FOR_IT = phrase(f"(?:^|[，。 你请烦]|[帮替]我)(?:转告|告诉|[�
 _EITHER = frozenset({Intent.NOTIFY, Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
 
 
-def fingerprint() -> str:
-    return made_from((), (relays.__file__, addressing.__file__, __file__))
-
-
-def main() -> None:
+def tables() -> Made:
     taught = [one for relay in conversations.words_passed_on() for one in of_a_relay(*relay)]
     taught += [one for said in _of_other_matters() if not said.has(_ASKS_FOR_IT) for one in _of_nobody(said)]
-    write(relays.TABLE, learnt(taught, FACT, fingerprint(), FAINT, only=YES))
-
-
-if __name__ == "__main__":
-    main()
+    yield relays.TABLE, learnt(taught, FACT, FAINT, only=YES)

@@ -10,11 +10,10 @@ from random import Random  # noqa: TID251 — a seed makes it the same every tim
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.said import Said
-from bot.language.slots.fills import fill
 from bot.language.understand import weigher
 from bot.language.weighed import matters
 from bot.language.weighed.dictation import with_its_pauses
-from learning.examples import Line, comparable, reader
+from learning.examples import Line, by_the_rules, comparable, reader
 from learning.tables import Lesson
 
 A_CUT, NO_CUT, MADE_UP = 4, 2, 0.3
@@ -38,7 +37,7 @@ def lessons(corpus: str, said: Said, meant: Sequence[Reading]) -> Iterator[Lesso
 
 def _leaves_each_its_slots(seam: matters.Seam, said: Said, meant: Sequence[Reading]) -> bool:
     sides = (seam.before, seam.behind)
-    found = [one for side in sides for one in fill(said.aside().in_its_mood(side.text), side.intent)]
+    found = [one for side in sides for one in by_the_rules(said.aside().in_its_mood(side.text), side.intent)]
     return comparable(found) == comparable(meant)
 
 

@@ -1,111 +1,63 @@
-"""One kind of example told from all others: a linear support vector machine, by steps along one example at a time.
+"""One kind of example told from all others: a linear support vector machine, learnt to its end [decision 191].
 
-In plain Python, because a court's own machine learns, too, and has nothing else installed.
+There is only one best set of weights, so the order of the examples does not matter, and one more changes little.
 """
 
-from collections import Counter
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
-from functools import cache, cached_property
-from math import log
-from operator import itemgetter
-from zlib import crc32
+from itertools import accumulate, chain
+from math import sqrt
+
+import numpy as np
+from numpy.typing import NDArray
+from scipy.sparse import csr_matrix
+from sklearn.svm import LinearSVC
 
 COST = 1.5
-ROUNDS, SETTLED = 20, 8
-"""From that round on the weights only sway; their mean is what is learnt, so that one more example changes little."""
-ENOUGH = 0.1
+ENOUGH, MOST_ROUNDS = 1e-3, 5_000
 """The largest error of a round at which it is over."""
-FAR = 0.4
-"""An example so far on its own side is not looked at again."""
-
-
-Picking = Callable[[list[float]], Sequence[float]]
-
-
-@dataclass(frozen=True)
-class Example:
-    """Features by number: the words, which count `share` each, and the facts."""
-
-    words: tuple[int, ...]
-    share: float
-    facts: tuple[int, ...]
-    counts: float
-
-    @cached_property
-    def of_words(self) -> Picking:
-        return _picking(self.words)
-
-    @cached_property
-    def of_facts(self) -> Picking:
-        return _picking(self.facts)
-
-
-def _picking(places: tuple[int, ...]) -> Picking:
-    """All weights at these places in one call: most of the time of learning is spent here."""
-    return itemgetter(*places) if len(places) > 1 else lambda weights: [weights[at] for at in places]
-
-
-@cache
-def _shuffled(number: int, many: int) -> list[int]:
-    return [crc32(b"%d %d" % (number, at)) for at in range(many)]
-
-
-def separated(
-    examples: Sequence[Example], ours: Sequence[bool], ease: list[float], fact: float
-) -> list[float]:
-    """The weight of each feature, and last the bias: above zero for `ours`, below for the others.
-
-    Args:
-        ease: for each feature, how readily it is given weight as a word; 1 is as any other.
-    """
-    size = len(ease)
-    weights, late = [0.0] * (size + 1), list[list[float]]()
-    pull = [0.0] * len(examples)
-    order = list(range(len(examples)))
-    for number in range(ROUNDS):
-        order.sort(key=_shuffled(number, len(examples)).__getitem__)
-        worst, far = 0.0, set()
-        for at in order:
-            one, side = examples[at], 1 if ours[at] else -1
-            says = one.share * sum(one.of_words(weights)) + fact * sum(one.of_facts(weights))
-            slack = 1 / (2 * COST * one.counts)
-            error = side * (weights[size] + says) - 1 + slack * pull[at]
-            if error >= 0 and pull[at] == 0:
-                if error > FAR and number > 1:
-                    far.add(at)
-                continue
-            worst = max(worst, abs(error))
-            length = 1 + sum(one.of_words(ease)) * one.share**2 + len(one.facts) * fact**2 + slack
-            before, pull[at] = pull[at], max(pull[at] - error / length, 0.0)
-            step = (pull[at] - before) * side
-            by = step * one.share
-            for word in one.words:
-                weights[word] += by * ease[word]
-            for one_fact in one.facts:
-                weights[one_fact] += step * fact
-            weights[size] += step
-        if worst < ENOUGH:
-            return weights
-        late += [weights.copy()] if number >= SETTLED else []
-        order = [at for at in order if at not in far]
-    return [sum(each) / len(late) for each in zip(*late, strict=True)]
-
-
 PLAIN, TELLING = 0.55, 0.4
 FEW_OURS, OURS, FEW_OTHERS, OTHERS = 1, 200, 20, 4000
 """A word is taken to have been seen so often beforehand, in so many examples: one that is rare tells little."""
 
+Numbers = NDArray[np.float64]
 
-def by_how_they_tell(examples: Sequence[Example], ours: Sequence[bool], seen: Sequence[int]) -> list[float]:
-    """The ease of each word: greater for one that is much more frequent on one side, as naive Bayes would have it."""
-    among = Counter(
-        word for one, is_ours in zip(examples, ours, strict=True) if is_ours for word in one.words
-    )
-    many = sum(ours)
-    odds = (len(examples) - many + OTHERS) / (many + OURS)
-    return [
-        (PLAIN + TELLING * abs(log(odds * (among[word] + FEW_OURS) / (often - among[word] + FEW_OTHERS))))
-        ** 2
-        for word, often in enumerate(seen)
-    ]
+
+@dataclass(frozen=True)
+class Example:
+    """Features by number. Of its words only some have one, and all together count as much as one fact would."""
+
+    words: Sequence[int]
+    all_words: int
+    facts: Sequence[int]
+    counts: float
+
+
+class Examples:
+    def __init__(self, each: Sequence[Example], features: int, fact: float) -> None:
+        """`fact`: what one counts."""
+        ends = np.array([0, *accumulate(len(one.words) + len(one.facts) for one in each)], np.int32)
+        places = np.fromiter(chain.from_iterable((*one.words, *one.facts) for one in each), np.int32)
+        shares = [share for one in each for share in (1 / sqrt(one.all_words or 1), fact)]
+        lengths = [length for one in each for length in (len(one.words), len(one.facts))]
+        self._rows = csr_matrix((np.repeat(shares, lengths), places, ends), (len(each), features))
+        self._rows.sum_duplicates()
+        self._are_words = np.zeros(features, bool)
+        self._are_words[list({word for one in each for word in one.words})] = True
+        self._counts = np.array([one.counts for one in each], float)
+
+    def separated(self, ours: Sequence[bool], *, telling: bool) -> tuple[Numbers, float]:
+        """The weight of each feature, and the bias: above zero for `ours`, below for the others."""
+        rows = self._rows.copy()
+        scale = self._by_how_they_tell(np.array(ours)) if telling else np.ones(rows.shape[1])
+        rows.data *= scale[rows.indices]
+        machine = LinearSVC(C=COST, dual=True, tol=ENOUGH, max_iter=MOST_ROUNDS, random_state=0)
+        machine.fit(rows, ours, sample_weight=self._counts)
+        return machine.coef_[0] * scale, float(machine.intercept_[0])
+
+    def _by_how_they_tell(self, ours: NDArray[np.bool_]) -> Numbers:
+        """Greater for a word that is much more frequent on one side, as naive Bayes would have it."""
+        among, others = (self._rows[side].getnnz(axis=0) for side in (ours, ~ours))
+        odds = ((~ours).sum() + OTHERS) / (ours.sum() + OURS)
+        tells = PLAIN + TELLING * np.abs(np.log(odds * (among + FEW_OURS) / (others + FEW_OTHERS)))
+        return np.where(self._are_words, tells, 1.0)

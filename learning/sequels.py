@@ -1,10 +1,6 @@
-"""What teaches what a message is to the exchange before it (bot/language/weighed/sequels.py).
-
-python -m learning.sequels    writes the weights
-"""
+"""What teaches what a message is to the exchange before it (bot/language/weighed/sequels.py)."""
 
 from collections.abc import Iterator
-from itertools import cycle
 
 from bot.language.intents import Intent
 from bot.language.marking.said import Said
@@ -12,9 +8,9 @@ from bot.language.weighed import sequels
 from bot.language.weighed.free_words import is_weighed
 from bot.language.weighed.sequels import Before, Sequel
 from learning import conversations, house, ways
-from learning.further import made_from, write
+from learning.examples import lot
 from learning.reader import messages
-from learning.tables import Lesson, learnt
+from learning.tables import Lesson, Made, learnt
 
 FACT, FAINT = 0.2, 0.16
 A_SEQUEL, ONE_IN = 2, 3
@@ -29,13 +25,11 @@ def lessons() -> Iterator[Lesson]:
         for before, one, text in house.rows(file):
             said = conversations.reader().marked(text, speaker, ways.WEDNESDAY)
             yield _lesson(said, Before(before), Sequel(one), A_SEQUEL)
-    alone = [
-        said
-        for _, said, meant in messages()
-        if is_weighed(said) and _EITHER.isdisjoint(one.intent for one in meant)
-    ]
-    for said, after in zip(alone[::ONE_IN], cycle(Before)):
-        yield _lesson(said, after, Sequel.NEW, 1)
+    befores = list(Before)
+    for _, said, meant in messages():
+        its_turn, after = divmod(lot(said.words, ONE_IN * len(befores)), len(befores))
+        if its_turn == 0 and is_weighed(said) and _EITHER.isdisjoint(one.intent for one in meant):
+            yield _lesson(said, befores[after], Sequel.NEW, 1)
 
 
 def _lesson(said: Said, before: Before, one: Sequel, counts: int) -> Lesson:
@@ -43,13 +37,5 @@ def _lesson(said: Said, before: Before, one: Sequel, counts: int) -> Lesson:
     return Lesson("", tuple(words), tuple(facts), one.value, counts)
 
 
-def fingerprint() -> str:
-    return made_from((), (sequels.__file__, __file__))
-
-
-def main() -> None:
-    write(sequels.TABLE, learnt(list(lessons()), FACT, fingerprint(), FAINT))
-
-
-if __name__ == "__main__":
-    main()
+def tables() -> Made:
+    yield sequels.TABLE, learnt(list(lessons()), FACT, FAINT)

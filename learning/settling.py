@@ -1,18 +1,19 @@
 """Weights for what a message is to what waits (bot/language/cards/settling.py).
 
-    python -m learning.settling            writes the weights
-    python -m learning.settling --judge    what they would be worth for people nobody has met: each part of the
-                                           corpora is judged by weights made from the others
+python -m learning.settling    what they would be worth for people nobody has met: each part of the corpora is
+                               judged by weights made from the others
 
 Besides the messages that answered a card, every corpus teaches what is a matter of its own and what is only talk.
 """
 
-import argparse
 import hashlib
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from concurrent.futures import ProcessPoolExecutor
 from dataclasses import dataclass
 from datetime import datetime
+from functools import cache
+from itertools import chain
 
 from bot.domain.people import Person
 from bot.ground.almanac import load_calendar
@@ -22,9 +23,8 @@ from bot.language.understand import Reader
 from bot.language.weighed.weighing import Noticed, Table
 from bot.standards import shipped_standard
 from learning import cards, house
-from learning.examples import CORPORA, WAITING, Line, lines, names, reader
-from learning.further import made_from, write
-from learning.tables import Lesson, learnt
+from learning.examples import WAITING, Line, lines, names, roster
+from learning.tables import Lesson, Made, learnt
 
 FACT, FAINT = 0.18, 0.07
 BORROWED = 0.25
@@ -43,16 +43,29 @@ class Example:
 
 
 def examples() -> list[Example]:
-    said_to_cards = [line for name in names() if name.startswith(WAITING) for line in lines(name)]
-    found = [
-        _of_line(line, line.waiting, Settles(line.settles), 1.0) for line in said_to_cards if line.waiting
+    with ProcessPoolExecutor() as both:
+        return [*_said_at_home(), *chain.from_iterable(both.map(_of_a_corpus, names()))]
+
+
+def _of_a_corpus(name: str) -> list[Example]:
+    reads = Reader(roster(), load_calendar(), shipped_standard())
+    if not name.startswith(WAITING):
+        return [one for line in lines(name) if (one := _borrowed(reads, line)) is not None]
+    return [
+        _of_line(reads, one, one.waiting, Settles(one.settles), 1.0) for one in lines(name) if one.waiting
     ]
-    found += _said_at_home()
-    waited = [line.waiting for line in said_to_cards if line.waiting]
-    for name in names():
-        if not name.startswith(WAITING):
-            found += [one for line in lines(name) if (one := _borrowed(line, waited)) is not None]
-    return found
+
+
+@cache
+def _waited(but: Intent, *, asks: bool) -> list[Waiting]:
+    """The cards of all other matters, and where that `asks` their questions too."""
+    each = (line.waiting for name in names() if name.startswith(WAITING) for line in _lines(name))
+    return [one for one in each if one and one.readings[0].intent is not but and (asks or not one.question)]
+
+
+@cache
+def _lines(name: str) -> list[Line]:
+    return list(lines(name))
 
 
 def _said_at_home() -> Iterator[Example]:
@@ -62,7 +75,7 @@ def _said_at_home() -> Iterator[Example]:
         yield _example(at_home, id_, text, who, cards.AT, waiting, Settles(settles), 1.0)
 
 
-def _borrowed(line: Line, waited: Sequence[Waiting]) -> Example | None:
+def _borrowed(reads: Reader, line: Line) -> Example | None:
     """A message of another corpus, as if a card had waited that has nothing to do with it."""
     intent = line.readings[0].intent if line.readings else Intent.OTHER
     kind = {Intent.OTHER: Settles.ASIDE, Intent.CONFIRM: Settles.CONFIRM, Intent.CANCEL: Settles.CANCEL}.get(
@@ -70,14 +83,12 @@ def _borrowed(line: Line, waited: Sequence[Waiting]) -> Example | None:
     )
     if intent in (Intent.AMEND, Intent.REVOKE, Intent.REFUSE_SECRET):
         return None
-    fitting = [card for card in waited if card.readings[0].intent is not intent]
-    if kind in (Settles.CONFIRM, Settles.CANCEL):
-        fitting = [card for card in fitting if not card.question]
-    return _of_line(line, fitting[_chance(line.id) % len(fitting)], kind, BORROWED)
+    fitting = _waited(intent, asks=kind not in (Settles.CONFIRM, Settles.CANCEL))
+    return _of_line(reads, line, fitting[_chance(line.id) % len(fitting)], kind, BORROWED)
 
 
-def _of_line(line: Line, waiting: Waiting, kind: Settles, weight: float) -> Example:
-    return _example(reader(), line.id, line.text, line.speaker, line.at, waiting, kind, weight)
+def _of_line(reads: Reader, line: Line, waiting: Waiting, kind: Settles, weight: float) -> Example:
+    return _example(reads, line.id, line.text, line.speaker, line.at, waiting, kind, weight)
 
 
 def _example(
@@ -104,12 +115,11 @@ def packed(taught: Iterable[Example]) -> bytes:
     lessons = [
         Lesson(one.id, tuple(one.found[0]), tuple(one.found[1]), one.kind.value, one.weight) for one in taught
     ]
-    return learnt(lessons, FACT, fingerprint(), FAINT)
+    return learnt(lessons, FACT, FAINT)
 
 
-def fingerprint() -> str:
-    corpora = [*sorted(CORPORA.glob("*.jsonl")), *sorted(cards.HERE.glob("*.tsv"))]
-    return made_from(corpora, (settling.__file__, __file__, cards.__file__))
+def tables() -> Made:
+    yield settling.TABLE, packed(examples())
 
 
 def judged(taught: Sequence[Example]) -> Iterator[tuple[Example, Settles]]:
@@ -120,18 +130,6 @@ def judged(taught: Sequence[Example]) -> Iterator[tuple[Example, Settles]]:
         table = Table(packed(one for one in taught if one.id not in ids))
         for one in apart:
             yield one, settling.decided(table, one.found, one.waiting)
-
-
-def main() -> None:
-    parser = argparse.ArgumentParser(
-        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
-    )
-    parser.add_argument("--judge", action="store_true")
-    taught = examples()
-    if parser.parse_args().judge:
-        _report(list(judged(taught)))
-    else:
-        write(settling.TABLE, packed(taught))
 
 
 def _report(results: Sequence[tuple[Example, Settles]]) -> None:
@@ -149,4 +147,4 @@ def _report(results: Sequence[tuple[Example, Settles]]) -> None:
 
 
 if __name__ == "__main__":
-    main()
+    _report(list(judged(examples())))

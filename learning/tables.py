@@ -4,15 +4,14 @@ import json
 import zlib
 from array import array
 from collections import Counter
-from collections.abc import Mapping, Sequence
-from concurrent.futures import ProcessPoolExecutor
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from functools import partial
 from itertools import pairwise, product
-from math import sqrt
 
-from bot.language.weighed.weighing import STEP, key_of
-from learning.separating import Example, by_how_they_tell, separated
+import numpy as np
+
+from bot.language.weighed.weighing import NO, STEP, YES, Noticed, key_of
+from learning.separating import Example, Examples
 
 SELDOM = 1
 """A feature seen no more often than this teaches nothing."""
@@ -31,10 +30,17 @@ class Lesson:
     """How much it matters that this one comes out right."""
 
 
+Made = Iterator[tuple[str, bytes]]
+"""Tables by their names. Whoever takes one reads by it from then on."""
+
+
+def yes_or_no(noticed: Noticed, is_so: bool, counts: float = 1) -> Lesson:
+    return Lesson("", tuple(noticed[0]), tuple(noticed[1]), YES if is_so else NO, counts)
+
+
 def learnt(
     lessons: Sequence[Lesson],
     fact: float,
-    made_from: str,
     faint: float = STEP / 2,
     *,
     telling: bool = False,
@@ -50,25 +56,22 @@ def learnt(
     """
     seen = Counter(feature for one in lessons for feature in _features(one))
     features = {feature: at for at, feature in enumerate(sorted(f for f, n in seen.items() if n > SELDOM))}
-    examples = [_numbered(one, features) for one in lessons]
+    examples = Examples([_numbered(one, features) for one in lessons], len(features), fact)
     answers = [only] if only else sorted({one.answer for one in lessons})
-    right = [one.answer for one in lessons]
-    with ProcessPoolExecutor(initializer=_hand_over, initargs=(examples,)) as both:
-        columns = list(
-            both.map(partial(_column, right, [seen[one] for one in features], fact, telling), answers)
-        )
-    weights = {feature: [one[at] for one in columns] for feature, at in features.items()}
-    bias = [round(column[-1], 3) for column in columns]
-    strong = sorted((abs(one) for each in weights.values() for one in each if abs(one) > faint), reverse=True)
-    faint = strong[most] if 0 < most < len(strong) else faint
-    return packed_weights(weights, answers, bias, made_from, fact=fact, faint=faint)
+    each = [examples.separated([one.answer == ours for one in lessons], telling=telling) for ours in answers]
+    weights = np.column_stack([column for column, _ in each])
+    strong = np.sort(np.abs(weights), axis=None)[::-1]
+    faint = max(faint, strong[most]) if 0 < most < len(strong) else faint
+    kept = {
+        feature: weights[at].tolist() for feature, at in features.items() if np.abs(weights[at]).max() > faint
+    }
+    return packed_weights(kept, answers, [round(bias, 2) for _, bias in each], fact=fact, faint=faint)
 
 
 def packed_weights(
     weights: Mapping[str, Sequence[float]],
     answers: Sequence[str],
     bias: Sequence[float],
-    made_from: str,
     *,
     fact: float,
     faint: float,
@@ -81,7 +84,7 @@ def packed_weights(
     }
     room = SPARSE * max(len(rows), SPARSE)
     strongest_last = sorted(rows, key=lambda feature: sum(map(abs, rows[feature].values())))
-    head = {"made_from": made_from, "fact": fact, "answers": answers, "bias": bias, "room": room}
+    head = {"fact": fact, "answers": answers, "bias": bias, "room": room}
     return _packed(head, {key_of(feature, room): rows[feature] for feature in strongest_last})
 
 
@@ -120,22 +123,6 @@ def deflated(parts: Sequence[bytes]) -> bytes:
     return b"".join([_HEAD, *blocks, _LAST_BLOCK, zlib.adler32(b"".join(parts)).to_bytes(4, "big")])
 
 
-_examples: list[Example] = []
-"""In each process that helps: handed over once, not for every answer."""
-
-
-def _hand_over(examples: Sequence[Example]) -> None:
-    _examples[:] = examples
-
-
-def _column(
-    right: Sequence[str], seen: Sequence[int], fact: float, telling: bool, answer: str
-) -> Sequence[float]:
-    ours = [one == answer for one in right]
-    ease = by_how_they_tell(_examples, ours, seen) if telling else [1.0] * len(seen)
-    return array("d", separated(_examples, ours, ease, fact))
-
-
 def _features(one: Lesson) -> list[str]:
     return [*one.words, *(f" {fact}" for fact in one.facts)]
 
@@ -143,7 +130,7 @@ def _features(one: Lesson) -> list[str]:
 def _numbered(one: Lesson, features: dict[str, int]) -> Example:
     words = tuple(features[word] for word in one.words if word in features)
     facts = tuple(features[f" {fact}"] for fact in one.facts if f" {fact}" in features)
-    return Example(words, 1 / sqrt(len(one.words) or 1), facts, one.counts)
+    return Example(words, len(one.words), facts, one.counts)
 
 
 def _steps(weight: float) -> int:

@@ -1,7 +1,4 @@
-"""What teaches whether a sentence tells the same kind of matter twice (bot/language/choice/twice.py): which parting reads it right.
-
-python -m learning.twice    writes the weights; those of learning/reader.py are made first
-"""
+"""What teaches whether a sentence tells the same kind of matter twice (bot/language/choice/twice.py): which parting reads it right."""
 
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ProcessPoolExecutor
@@ -11,14 +8,12 @@ from bot.language.choice import twice
 from bot.language.intents import Reading
 from bot.language.marking.items import as_items
 from bot.language.marking.said import Said
-from bot.language.slots import parting
 from bot.language.slots.fills import OF_ITEMS, fill
 from bot.language.understand import weigher
 from bot.language.weighed.dictation import with_its_pauses
 from bot.language.weighed.weighing import Noticed
 from learning.examples import CORPORA, WAITING, comparable, lines, names, reader
-from learning.further import made_from, write
-from learning.tables import Lesson, learnt
+from learning.tables import Lesson, Made, learnt
 
 FACT, FAINT = 0.2, 0.05
 AT_FIRST_SIGHT, A_PARTING = 4, 2
@@ -75,15 +70,7 @@ def _corpora() -> list[Path]:
     return [*common, *sorted((CORPORA / "twice").glob("*.jsonl"))]
 
 
-def fingerprint() -> str:
-    return made_from(_corpora(), (twice.__file__, parting.__file__, __file__))
-
-
-def main() -> None:
+def tables() -> Made:
     with ProcessPoolExecutor() as both:
         taught = [one for each in both.map(_of_a_corpus, _corpora()) for one in each]
-    write(twice.TABLE, learnt(taught, FACT, fingerprint(), FAINT, only=twice.TWICE))
-
-
-if __name__ == "__main__":
-    main()
+    yield twice.TABLE, learnt(taught, FACT, FAINT, only=twice.TWICE)

@@ -18,6 +18,7 @@ from bot.language.choice.undecided import Decided, how_far
 from bot.language.context import among_many, plain_deed, plain_word
 from bot.language.context.accounted_for import is_accounted_for
 from bot.language.context.daily_work import may_be_of_his_work, withdraws_a_paper
+from bot.language.context.framed_steps import stands_in_a_frame, under_its_heading
 from bot.language.context.his_pause import from_its_first_day
 from bot.language.context.in_one_run import is_easily_mistaken
 from bot.language.context.known_words import is_in_known_words
@@ -42,6 +43,7 @@ from bot.language.marking.marks import DAY
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
 from bot.language.pruning.disowned import is_given_up
+from bot.language.pruning.one_by_one import STEPS
 from bot.language.pruning.standing import turns_back
 from bot.language.slots import places
 from bot.language.slots.rectification import more_workdays
@@ -103,6 +105,8 @@ def _is_of_something_else(message: Message) -> bool:
         said = message.reader.marked(message.text, message.sender, message.at)
         if may_be_of_his_work(said, message.intent) or is_easily_mistaken(said, message.reading):
             return True
+        if stands_in_a_frame(said, message.reading):
+            return True
         if _takes_the_nearest(message) and speaks_of_another_time(said):
             return True
         if "from" not in message.slots and said.has_a_framed_day():
@@ -121,7 +125,8 @@ def _is_of_something_else(message: Message) -> bool:
             return True
     if message.intent in (Intent.APPROVE, Intent.REFUSE):
         return message.alone and not message.answers and message.says(Cue.THOSE_TWO_BEFORE)
-    return message.intent is Intent.LOG_TALK and message.says(ProblemCue.A_LATER_DAY)
+    is_no_report = message.says(ProblemCue.A_LATER_DAY) or message.says(DeedCue.TAKES_STOCK_OF_TALKS)
+    return message.intent is Intent.LOG_TALK and is_no_report
 
 
 def _takes_the_nearest(message: Message) -> bool:
@@ -217,6 +222,9 @@ def as_it_is_meant(message: Message) -> Message:
         return replace(message, intent=Intent.QUERY_ITEMS, slots={"item": message.slots["item"]})
     if message.confirmed or message.tap is not None:
         return message
+    if message.intent in STEPS and not message.answers:
+        said = message.reader.marked(message.text, message.sender, message.at)
+        message = replace(message, slots=under_its_heading(said, message.reading).slots)
     if (
         message.intent is Intent.PLAN_ITEM
         and message.slots.get("note") in _MORE_TIME

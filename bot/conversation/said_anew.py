@@ -81,9 +81,8 @@ def asked_anew(
         of_his_own = all(one.slots.get("branch") != ALL for one in alone.readings) or message.says(
             Cue.OF_THEM
         )
-        sentence = (
-            _of_branch(message, said.words, branch) if _is_a_question(alone) and of_his_own else said.words
-        )
+        is_of_it = _is_a_question(alone) and of_his_own and "due" not in alone.readings[0].slots
+        sentence = _of_branch(message, said.words, branch) if is_of_it else said.words
         return _read(message, [sentence]) if sentence != said.words else None
     if _is_several_matters(alone) and not anew.puts_right(said.words):
         return None

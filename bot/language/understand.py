@@ -55,6 +55,7 @@ from bot.language.marking.subjects import Subjects
 from bot.language.pasted.reading import MAY_BE_PASTED, Pasted, as_pasted, without_what_it_decided
 from bot.language.phrase import phrase
 from bot.language.plain_forms import in_plain_forms
+from bot.language.plain_forms.headed_lists import with_their_heads_last
 from bot.language.plain_forms.likewise import each_in_full
 from bot.language.pruning.abridging import abridged, for_a_card
 from bot.language.pruning.day_by_day import day_by_day
@@ -149,7 +150,7 @@ class Reader:
 
     def _as_no_letter(self, text: str, speaker: Person, at: datetime) -> str:
         """Its body, where that is a matter. In a verdict, who is named may be the one that it is of."""
-        text = each_in_full(closed_up(text, self._names), speaker)
+        text = each_in_full(with_their_heads_last(closed_up(text, self._names), self._names), speaker)
         impersonal = without_formulas(text)
         body = its_body(
             impersonal, speaker, at.date(), lambda: self._roster.members(speaker.branch, at.date())

@@ -11,9 +11,7 @@ from bot.__main__ import build
 from bot.ground.clock import ZONE
 from bot.language.cards import settling
 from bot.language.intents import Choice, Intent, Reading, Settles, Waiting
-from bot.language.weighed.weighing import shipped
 from learning.examples import CORPORA, Line, lines, reader
-from learning.settling import fingerprint
 
 MONDAY = datetime(2026, 11, 23, 10, tzinfo=ZONE)
 CARD = Waiting((Reading(Intent.LOG_MEETING, {"event": "committee_meeting", "date": "2026-11-23", "due": 5}),))
@@ -22,11 +20,6 @@ CARD = Waiting((Reading(Intent.LOG_MEETING, {"event": "committee_meeting", "date
 def settled(line: Line) -> Settles:
     assert line.waiting is not None
     return reader().settle(line.text, line.speaker, line.at, line.waiting).how
-
-
-def test_the_weights_belong_to_the_corpora() -> None:
-    """Else: python -m learning.settling"""
-    assert fingerprint() == shipped(settling.TABLE).made_from
 
 
 def test_what_waits_is_settled_as_it_was_meant_and_nothing_changes_that_nobody_meant() -> None:

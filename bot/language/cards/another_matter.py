@@ -49,6 +49,7 @@ _ITS_VERB = {
 _OF_A_MEETING_OR_PROBLEM = phrase("[会课学号点]|党日|整改|问题")
 _MEETING_FIRST = phrase(
     f"(?:(?!研究|讨论|商量|部署|会[上后])[^，。 ])*(?:{DAY}|{PART}|{TIME}|[开上了的])个?{EVENT}(?![了的])|{EVENT}(?:[开上][完了]|[定改挪推]|{DAY})"
+    f"|补?登记{EVENT}[：，]"
 )
 """Not 都到了，学习了党章, nor 研究了主题党日: that was done at the one that is asked about."""
 _IN_ITS_FIRST_CLAUSE = phrase(f"[^，。 ]*{EVENT}")
@@ -101,6 +102,8 @@ def _is_not_of(said: Said, told: Reading, card: Reading) -> bool:
     """A card may be put right in a whole sentence of its own kind; so only other kinds count."""
     if told.intent in _VERDICTS:
         return _decides_something_else(told, card)
+    if told.intent in _STEPS and card.intent in _STEPS - {told.intent}:
+        return str(told.slots["item"]) != str(card.slots.get("item", told.slots["item"]))
     words = card.slots.get(WORDS) if card.intent is Intent.NOTIFY else None
     if words is None or not ANY_MARK.match(said.text):
         return False

@@ -33,10 +33,8 @@ def all_of_him(said: Said, found: Sequence[Reading]) -> list[Reading]:
         return list(found)
     if not _OF_THE_SAME_ONE.search(said.words):
         return list(found)
-    return [
-        Reading(one.intent, {**one.slots, "name": leaves[0].slots["name"]}) if one in leaves else one
-        for one in found
-    ]
+    his = {name: leaves[0].slots[name] for name in ("name", "reason") if name in leaves[0].slots}
+    return [Reading(one.intent, {**his, **one.slots}) if one in leaves else one for one in found]
 
 
 def _like(before: Reading, one: Reading) -> Reading:

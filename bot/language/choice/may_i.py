@@ -12,7 +12,7 @@ from bot.language.weighed.stories import of_the_deed
 
 _WHETHER = phrase("是不是|是否|要不要")
 _YES_OR_NO = phrase(f"[吗么？]$|[吧没不]有?[啊呀]?$|{_WHETHER.pattern}")
-_OF_THE_MATTER = phrase(f"{EVENT}|{ITEM}|{DAY}|假|[登记签报批算]")
+_OF_THE_MATTER = phrase(f"{EVENT}|{ITEM}|{DAY}|假|[登记签报批算]|回复|操作|[说发](?:什么|啥)才")
 """Any other question beside the matter is a sigh: 哪个庭不忙."""
 _MAY_I = phrase("能不能|能否|可否|可不可以|行不行|[行好]吗|行不$|可以[吗不]|能[^，。]{1,12}[不吗]")
 _ENDS_ASKING = phrase("(?:吗|了没有?)？?$")

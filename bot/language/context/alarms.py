@@ -24,8 +24,8 @@ MAY_BE_ONE = phrase(f"提醒|闹钟|{REMIND_ME}")
 
 _ME = f"{REMIND_ME}(?:一?[下声](?!班))?"
 _SPAN = r"半个?(?:小时|钟头)|(?:\d{1,3}|[一二两三四五六七八九十俩]{1,3})个?半?(?:小时|钟头|分钟|min|刻钟|天|周|星期|礼拜)"
-_JUST_BEFORE = f"(?:(?<=学习)|(?<=开始)|(?<=[会课]))之?前(?={REMIND_ME})"
-_ONLY_BEFORE, _HAS_ITS_TIME = ("前", "之前"), phrase("[点:：].*[， ]|上午|早上")
+_JUST_BEFORE = f"(?:(?<=学习)|(?<=开始)|(?<=[会课]))[之提]?前(?={REMIND_ME})"
+_ONLY_BEFORE, _HAS_ITS_TIME = ("前", "之前", "提前"), phrase("[点:：].*[， ]|上午|早上")
 SHORTLY = timedelta(minutes=30)
 _APART = f"(?:提[前早]个?|[之以]?前|头)(?:{_SPAN})|(?:{_SPAN})[之以]?前|头天|[前头]一?(?=晚)|还[有剩差](?:{_SPAN})|[当那]天|当(?=晚)|第二天|次日|{_JUST_BEFORE}"
 _COUNTED = phrase(

@@ -212,7 +212,7 @@ def _is_of_that_time(part: Said, leave: Leave) -> bool:
 
 
 _DESCRIBES = phrase(
-    f"{DAY}|{PERIOD}|{_WHY.pattern}|{ITEM}|第|[前后头]|中间|组|{NUMBER}[和、]|{NAME}.*(?:{NAME}|批不了|其[他余])"
+    f"除.*(?:一律|均)|假的除|{DAY}|{PERIOD}|{_WHY.pattern}|{ITEM}|第|[前后头]|中间|组|{NUMBER}[和、]|{NAME}.*(?:{NAME}|批不了|其[他余])"
 )
 
 

@@ -124,6 +124,10 @@ def _topics(matter: Reading, found: Sequence[Found]) -> Values:
     topics, by_rules = words_of(found, Free.TOPIC), str(matter.slots.get("topic", ""))
     if len(topics) == 1 and (row := re.match(f"([^，。]{{4,}}[和、及]){re.escape(topics[0])}", by_rules)):
         topics = [row[0]]  # not the last of several alone
+    elif len(topics) == 1 and re.fullmatch(
+        f"{re.escape(topics[0])}[和及](?:组织生活会|民主评议|主题党日)", by_rules
+    ):
+        topics = [by_rules]  # nor without the meeting that is talked over beside it
     if matter.intent is Intent.LOG_MEETING:
         return {"topic": "".join(topics[:1]), "more_topics": topics[1:]}
     return {"topic": "、".join(topics)}
@@ -154,7 +158,11 @@ def _of_a_service(said: Said, services: Readings) -> Readings:
     one, *others = services
     found = free_words(said, Told.SERVICE, services) if one.slots.get("activity") != "pioneer_pledge" else []
     found = [words for words in found if "志愿" not in words.words]
-    return (_with(one, _topics(one, found)),) if found and not others else services
+    if not found or others:
+        return services
+    topic, partner = str(_topics(one, found)["topic"]), str(one.slots.get("topic", ""))
+    is_lost = partner not in topic and re.search(f"[和跟与]{re.escape(partner)}(?:开展|搞)", said.words)
+    return (_with(one, {"topic": f"{partner}、{topic}" if is_lost else topic}),)
 
 
 def _of_findings(said: Said, findings: Readings) -> Readings:

@@ -18,7 +18,8 @@ _HOW_IT_HAS_GONE = phrase(
 _OFF_DUTY = phrase(f"(?P<before>{EVENT}[^“]*?)(?P<words>{LENGTH})(?=[以之]?外(?![出勤地]))")
 _ITS_PLAN = phrase(f"(?P<before>{EVENT}.*(?:议|研究|讨论|商量)[^，。]*)(?P<words>{EVENT})(?=计划|方案)")
 _ITS_ARRANGEMENTS = phrase(
-    f"(?P<before>{EVENT}.*(?:研究|讨论|商量)了)(?P<words>(?:{PERIOD}的?)?{EVENT})(?=的?安排(?:[，。 ]|$))"
+    f"(?P<before>{EVENT}.*(?:研究|讨论|商量)了|[主议]题[是为：](?:研究|讨论|商量)了?)"
+    f"(?P<words>(?:(?:{DAY}|{PERIOD})的?)?{EVENT})(?=的?(?:安排|事宜|方案|筹备|准备)(?:工作)?(?:[，。 ]|$))"
 )
 _WHO_NOTED_A_TALK = phrase(f"(?P<before>^(?!.*{EVENT}).*谈话对象.*记录人[：是]?)(?P<words>{NAME})")
 _IN_BETWEEN = phrase(f"(?P<before>{DAY}.*{DAY}.*[中期]间的?那?(?:{NUMBER}|几)个)(?P<words>{DAY})")
@@ -51,7 +52,7 @@ _WHERE_THEY_MAY_BE = (
     (phrase("总结|回顾|点评"), _HOW_IT_HAS_GONE),
     (phrase("小时[以之]?外"), _OFF_DUTY),
     (phrase("的学习(?:计划|方案)"), _ITS_PLAN),
-    (phrase("(?:研究|讨论|商量)了.{3,12}安排"), _ITS_ARRANGEMENTS),
+    (phrase("(?:研究|讨论|商量).{3,14}(?:安排|事宜|方案|筹备|准备)"), _ITS_ARRANGEMENTS),
     (phrase("谈话对象.*记录人"), _WHO_NOTED_A_TALK),
     (phrase("[中期]间"), _IN_BETWEEN),
     (phrase("(?:党校|学院|外地|外出)学习.*假|假.*(?:党校|学院|外地|外出)学习"), _STUDY_ELSEWHERE),

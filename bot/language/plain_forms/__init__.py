@@ -4,7 +4,11 @@ from bot.language.marking.marks import MarkKind
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.plain_forms.absence import as_one_stretch
-from bot.language.plain_forms.after_another import by_its_day_alone, without_what_kept_him
+from bot.language.plain_forms.after_another import (
+    by_its_day_alone,
+    with_the_same_session,
+    without_what_kept_him,
+)
 from bot.language.plain_forms.hours import with_its_half_of_the_day, with_whole_times
 from bot.language.plain_forms.more_time import with_one_term
 from bot.language.plain_forms.not_signed import there_all_the_same
@@ -25,6 +29,7 @@ _OF_A_BRANCHS_LIFE = (
     with_its_title_quoted,
     with_whole_times,
     with_whose_it_is,
+    with_the_same_session,
     without_what_it_was_about,
     with_one_list,
     as_one_stretch,

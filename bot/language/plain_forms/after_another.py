@@ -1,7 +1,8 @@
 """明天学习完了接着开小组会; 省院的会取消了，明天学习我参加: another meeting that only tells when, or why."""
 
+from bot.domain.activity import Event
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, EVENT, NAME, PART, MarkKind
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, PART, PERIOD, MarkKind
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -35,3 +36,16 @@ def without_what_kept_him(said: Said) -> Said:
         return said
     is_ahead = (said.part(found["which"]).glance(Tense.PAST) or said.today) > said.today
     return said.part(f"{found['which']}我能参加了") if is_ahead else said
+
+
+_THAT_WEEK_TOO = phrase(
+    f"^([^，。]*({EVENT})我?请个?假，)({PERIOD})的?我?也(?:请个?假?了?|[来去]不了|参加不了)(?=[，。]|$)(?!.*(?:{DAY}|{PERIOD}|{LENGTH}))"
+)
+
+
+def with_the_same_session(said: Said) -> Said:
+    """明天学习请假，下周也请: from its study, and not for all of that week."""
+    found = _THAT_WEEK_TOO.match(said.text)
+    if found is None or said.event_code() != Event.FRIDAY_STUDY or said.marks.value(found[3]).unit != "week":
+        return said
+    return said.part(f"{found[1]}{found[3]}{found[2]}也请假{said.text[found.end() :]}")

@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from bot.language.choice.offering import CARDS, shall_i
-from bot.language.intents import WRITES, Asked, Intent, Understanding
+from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marking.said import Said
 from bot.language.pruning.slips import has_a_pair
 from bot.language.pruning.standing import Read
@@ -49,10 +49,17 @@ def abridged(said: Said, as_said: Understanding, read: Read) -> Understanding:
     at_once = [one for one in as_said.readings if one.intent in WRITES - CARDS]
     if as_said.asked is not None or not at_once or _is_a_plain_list(message):
         return as_said
-    is_close = best is not None and best.weight > PERHAPS
+    is_close = best is not None and best.weight > PERHAPS and not _only_drops_today(message, best.read)
     if is_close or speaks_for(cutting.MISREAD, cutting.of_its_reading(message, parts)) > DOUBTFUL:
         return replace(as_said, asked=Asked(shall_i(at_once[0])), doubtful=True)
     return as_said
+
+
+def _only_drops_today(message: Wordy, anew: Understanding) -> bool:
+    """A check-in is of today whether that is said or not."""
+    (whole, *others), today = message.read.readings, {"date": str(message.said.today)}
+    rest = [Reading(one.intent, {**today, **one.slots}) for one in anew.readings]
+    return whole.intent is Intent.CHECK_IN and not others and rest == [whole]
 
 
 def for_a_card(read: Understanding) -> Understanding:

@@ -77,7 +77,8 @@ def each_by_its_own_words(said: Said, as_said: Understanding, read: Read) -> Und
     if as_said.asked is None and any(_holds_them_all(as_said, its, heard) for its in (readings, surely)):
         return None
     unsure = next((Asked(shall_i(one.readings[0])) for one in heard if one.told is StepTold.PERHAPS), None)
-    return Understanding(readings, unsure, stands="；".join(one.words for one in heard if one.readings))
+    stands = said.marks.plain(head) + "；".join(one.words for one in heard if one.readings)
+    return Understanding(readings, unsure, stands=stands)
 
 
 def _asked_if_of_one(said: Said, as_said: Understanding, left: Sequence[OfOne]) -> Understanding | None:

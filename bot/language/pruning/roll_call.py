@@ -75,7 +75,9 @@ def _roll(said: Said) -> tuple[list[str], str, str] | None:
     return names, "假" if "假" in matter else matter, behind[ends.end() :]
 
 
-_BUT_ONE = phrase("(\\d\\d?)号?到(\\d\\d?)号(?P<step>[^，。]+)[，。](?:除了?)?(?P<one>\\d\\d?)号(?P<rest>.*)")
+_BUT_ONE = phrase(
+    "(\\d\\d?)号?[-~到至](\\d\\d?)号(?P<step>[^，。]+)[，。](?:除了?)?(?P<one>\\d\\d?)号(?P<rest>.*)"
+)
 
 
 def but_one_of_them(said: Said) -> str | None:

@@ -38,12 +38,13 @@ _HAS_BEEN = phrase(
     f"(?:[批准退验提签延交驳]|同意|通过|验收|签收|处理|销号)了?过(?![来去])|被退(?!回的)|已经批下|已经有结果|[提批退]的(?=[，。]|$)|(?:{PERIOD}|上礼拜)(?:就|已经?)"
 )
 _BY_ANOTHER = phrase(f"{NAME}(?:同志)?(?:{DAY}|{PART}|已经?|刚才?|都|也|早|就)*(?:{_DECIDES})")
+_ANOTHERS_VIEW = phrase(f"{NAME}(?:同志)?(?:说|建议|提议|觉得|认为|的意[见思]是)")
 IS_OF_NOW = phrase("这[回次]|今天|现在|那就|只")
 _ITS_DAY = phrase(f"({DAY})(?:{PART}|{NAME}|[就再我才]|已经)*$")
 _AFTER_ALL = phrase("了|直接|现在|那就")
 """不用再等了，直接批"""
 PUT_OFF = phrase(
-    f"{_NOT_NOW}|[先悬挂]|[存可]疑|商量|核实|另找|留给|照[原常旧]|接着|没[看想有]|不[了清知确表急下]|[压搁]|(?:一|{NUMBER})半|放到|酌定|要{NAME}定|不处理|与否|拿不准|{DAY}[^{PAUSE}]*[看说定]"
+    f"{_NOT_NOW}|[先悬挂]|[存可]疑|商量|核实|另找|留给|照[原常旧]|接着|没[看想有]|不[了清知确表急下忙]|[压搁]|(?:一|{NUMBER})半|放到|酌定|要{NAME}定|不处理|与否|拿不准|{DAY}[^{PAUSE}]*[看说定]"
 )
 
 
@@ -61,6 +62,8 @@ def is_no_step(said: Said, clause: str, of: OfOne) -> bool:
     is_denied = any(one.end() > step.start() for one in _WILL_NOT.finditer(clause))
     if is_denied or _WHETHER.search(clause) or _BY_ANOTHER.search(rest):
         return True
+    if _ANOTHERS_VIEW.search(clause, 0, step.start()) and PUT_OFF.search(of.text.partition(clause)[2]):
+        return True  # 2号韦娜说可以过，我还没看
     if any(_is_right_before(clause, frame, step) for frame in _LATER.finditer(clause)):
         return True
     dated = _ITS_DAY.search(clause, 0, step.start())

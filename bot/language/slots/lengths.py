@@ -5,7 +5,7 @@ from datetime import date
 
 from bot.language.marking import away
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.marking.turns import CLAUSE, TURNS
 from bot.language.phrase import phrase
@@ -122,3 +122,18 @@ def of_each_of_them(said: Said) -> int | None:
     """一共4小时，每人2小时"""
     each = _EACH_OF_THEM.search(said.text)
     return said.marks.value(each[1]).minutes if each else None
+
+
+_SPENT_OTHERWISE = phrase(
+    "开庭|庭审|[值加]了?.?班|[开坐]了?[^，。]{0,2}(?:车|高铁|飞机)|排队|[等堵]了|调解|提讯"
+)
+_MAY_BE_STUDY = phrase(f"[学看读听抄写刷课]|利用|[趁用]|{EVENT}")
+_ALL_THE_WHILE = phrase("一直|一路|都[在是]|全程|全在|光")
+
+
+def is_of_something_else(said: Said) -> bool:
+    """开庭三个小时，晚上自学了党章: the only length is not that of the study."""
+    timed = [one for one in CLAUSE.findall(said.text) if re.search(LENGTH, one)]
+    if len(timed) != 1 or _MAY_BE_STUDY.search(timed[0]) or _ALL_THE_WHILE.search(said.words):
+        return False
+    return _SPENT_OTHERWISE.search(timed[0]) is not None

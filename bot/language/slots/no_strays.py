@@ -16,7 +16,10 @@ _STUDIED_THEN = phrase(f"^({DAY})(?:自?学|看|读)了{DAY}")
 TALKED_AT_LAST = phrase(f"(?:[拖推挪改]到|按)({DAY})(?:{PART})?才?(?:[谈聊][成的了]|[记登算])")
 """原定周一谈，拖到周三才谈成"""
 ASKS_UNTIL = phrase(f"(?:^|[，。 ])我?[想要得]?请假到({DAY})(?!.*到{DAY})")
+_THAT_DAYS_STUDY = phrase(f"(?:^|[，。 ])({DAY})(?:我们)?支部的{EVENT}[，。 ]")
+"""昨天支部的学习，我在家看了…: that is the one made up for."""
 _TIED = {
+    Intent.MAKE_UP: (_THAT_DAYS_STUDY,),
     Intent.LOG_MEETING: (_HELD_AND_DISCUSSED,),
     Intent.LOG_STUDY: (_STUDIED_THEN,),
     Intent.LOG_TALK: (TALKED_AT_LAST,),

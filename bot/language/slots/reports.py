@@ -12,7 +12,7 @@ from bot.language.marking.days import Tense
 from bot.language.marking.events import EventSaid
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART
 from bot.language.marking.mood import Mood, denies
-from bot.language.marking.said import MOST_CHOICES, Said, reading
+from bot.language.marking.said import FRIDAY, MOST_CHOICES, Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.attendance import WhoCame
 from bot.language.slots.cannot_be import without_what_cannot_be
@@ -81,8 +81,14 @@ def _told_once(readings: Sequence[Reading]) -> list[Reading]:
 
 def _unnamed(said: Said, without_topic: Said) -> EventSaid | None:
     """二组其实开了，学习党章: what a group holds is its meeting, whatever was studied there."""
-    held = said.group() is not None and re.search("开[了过的会]", without_topic.text)
+    held = said.group() is not None and (re.search("开[了过的会]", without_topic.text) or _is_chaired(said))
     return EventSaid(Event.GROUP_MEETING) if held else said.event()
+
+
+def _is_chaired(said: Said) -> bool:
+    """On a Friday it may have been the study."""
+    day = said.glance(Tense.PAST) if said.event() is None and "主持" in said.words else None
+    return day is not None and day.isoweekday() != FRIDAY
 
 
 def _of_its_own(one: Reading, found: Sequence[Gathering], topic: Topic | None) -> Reading:

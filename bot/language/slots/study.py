@@ -6,13 +6,13 @@ from datetime import date, timedelta
 from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense, monday, nearest_weekday
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.marks import BRANCH, DAY, EVENT, LENGTH, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import FRIDAY, Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.apart import each_clause, each_dated_length
 from bot.language.slots.held import lasted
 from bot.language.slots.home_study import is_by_himself, is_no_attendance
-from bot.language.slots.lengths import in_all
+from bot.language.slots.lengths import in_all, is_of_something_else
 from bot.language.slots.topics import take_topic
 
 _FEELING = phrase(
@@ -62,7 +62,9 @@ def _is_of_an_earlier_month(said: Said) -> bool:
     return span is not None and span["to"] < said.today.replace(day=1).isoformat() and "月" in said.words
 
 
-_OF_WHAT_WAS_MISSED = phrase(f"(?:{PART})?(?:的|那|这|{EVENT}|缺|没|未|落|欠|请|漏|错过|因)")
+_OF_WHAT_WAS_MISSED = phrase(
+    f"(?:{PART})?(?:的|那|这|(?:{BRANCH}|支部)的?{EVENT}|{EVENT}|缺|没|未|落|欠|请|漏|错过|因)"
+)
 
 
 _WEEKEND = (6, 7)
@@ -170,7 +172,9 @@ def study(said: Said) -> Reading:
     minutes = (
         in_all(said) or rest.minutes() or (lasted(said) if said.has(_FROM_ONE_HOUR_TO_ANOTHER) else None)
     )
-    minutes = _twice_as_long(said) or minutes or _so_many_minutes(said)
+    minutes = (
+        None if is_of_something_else(said) else _twice_as_long(said) or minutes or _so_many_minutes(said)
+    )
     return reading(Intent.LOG_STUDY, date=day, minutes=minutes, topic=text, alone=alone)
 
 

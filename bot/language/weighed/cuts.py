@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from itertools import combinations, pairwise
 
-from bot.language.intents import Reading, Understanding
+from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.marks import ANY_MARK, MarkKind, kind_of
 from bot.language.marking.mood import asks, held_back, supposes
 from bot.language.marking.said import Said
@@ -28,6 +28,7 @@ SIDE_BY_SIDE = 4
 _NUMBERED = frozenset({MarkKind.DAY, MarkKind.ITEM})
 """12号 may be either."""
 _COUNTED = _NUMBERED | {MarkKind.BRANCH, MarkKind.LENGTH, MarkKind.PERIOD, MarkKind.TIME}
+_PLANS = (Intent.PLAN_MEETING, Intent.MOVE_MEETING)
 _OF_OURS = phrase("我们|咱")
 _NUMERAL = phrase("[0-9]+|[零一二两三四五六七八九十百]+")
 _ONLY_A_NUMBER = phrase(f"(?![一两]$)({_NUMERAL.pattern})[号条]?")
@@ -104,7 +105,16 @@ class Wordy:
 
     def forbids(self, cut: Cut) -> bool:
         """What is never passed over, whatever the weights say."""
-        return self._drops_a_question(cut) or self._drops_its_branch(cut) or self._drops_a_warning(cut)
+        ways = (self._drops_a_question, self._drops_its_branch, self._drops_a_warning, self._drops_a_plan)
+        return any(drops(cut) for drops in ways)
+
+    def _drops_a_plan(self, cut: Cut) -> bool:
+        """支委会改10点，党员大会改4点: each meeting has an hour of its own, and he takes nothing back."""
+        hours = {one.slots.get("time") for one in self.read.readings if one.intent in _PLANS} - {None}
+        if len(hours) < 2 or any(self.turns):
+            return False
+        gone = self.places(cut.clauses)
+        return {"E", "T"} <= {self.letters[at] for at in self.held if at in gone}
 
     def _drops_a_question(self, cut: Cut) -> bool:
         """Unless he turns back on it."""
@@ -161,4 +171,6 @@ class Wordy:
         number = _ONLY_A_NUMBER.fullmatch(now)
         text = self.said.text
         may_be = kind_of(text[old]) in (_COUNTED if kind_of(text[new]) is MarkKind.NUMBER else _NUMBERED)
+        if number and self.letters[old] in "DT" and number[1].isdigit() and len(number[1]) > 2:
+            return was  # 3点，302: a room
         return _NUMERAL.sub(number[1], was) if number and may_be and len(_NUMERAL.findall(was)) == 1 else was

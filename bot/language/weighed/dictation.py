@@ -30,7 +30,8 @@ def _pauses(text: str) -> list[int]:
     """Of two that are too near each other the likelier."""
     chosen: list[int] = []
     for _, at in sorted((one for one in _weighed(text) if one[0] > PLAINLY), reverse=True):
-        if all(abs(at - other) >= SHORTEST for other in chosen):
+        is_within_a_date = "·" in text[at - 1 : at + 1]
+        if not is_within_a_date and all(abs(at - other) >= SHORTEST for other in chosen):
             chosen.append(at)
     return chosen
 

@@ -55,8 +55,9 @@ _ASKS_FOR_SOMETHING = phrase(
 _ONLY_EXPLAINS = phrase(
     "(?:我?(?:并未|[并又]?没)[^，。]{0,6}(?:请过?假|签过?到)|[都已经]+补签了?|(?:[报汇][告报])?完毕|已提交)[，。； ]*"
     f"|.{{0,4}}(?:咋|怎么)又?给?退回来?了.*|(?:{DAY}|{EVENT}|的)+(?:照常|照旧|不变)[开上]?[，。； ]*"
+    f"|{PERIOD}的?(?:工作|活动)?(?:安排|计划)：?\n"
 )
-"""What was not asked for, how a paper was put right, a grumble, what stays as it is: no matter of its own."""
+"""What was not asked for, how a paper was put right, a grumble, what stays as it is, a heading: no matter of its own."""
 _WHILE_AWAY = phrase(
     "^[^请]*，(?:那|这)?(?:几天|期间|段时间|周|天)[^，。]*有[^，。]*(?:会|学习|活动|安排)[^请]*$"
 )

@@ -55,7 +55,6 @@ class Table:
     def __init__(self, packed: bytes) -> None:
         head, _, body = zlib.decompress(packed).partition(b"\n")
         known = json.loads(head)
-        self.made_from: str = known["made_from"]
         self.fact: float = known["fact"]  # what a fact counts; all words together count one
         self.answers: tuple[str, ...] = tuple(known["answers"])
         self.bias: tuple[float, ...] = tuple(known["bias"])
@@ -119,13 +118,17 @@ def key_of(feature: str, room: int) -> int:
     return zlib.crc32(feature.encode("utf-8", "replace")) * room >> 32
 
 
-IN_USE: dict[str, Table] = {}
+class _Shipped(dict[str, Table]):
+    def __missing__(self, name: str) -> Table:
+        table = self[name] = Table((files("bot.language.weights") / f"{name}.bin").read_bytes())
+        return table
+
+
+IN_USE: dict[str, Table] = _Shipped()
 """By name; whoever learns puts his own here."""
 
 
 def shipped(name: str) -> Table:
-    if name not in IN_USE:
-        IN_USE[name] = Table((files("bot.language.weights") / f"{name}.bin").read_bytes())
     return IN_USE[name]
 
 
