@@ -36,6 +36,7 @@ from bot.language.exactly.procedure import asks_about_one, asks_how_it_stands
 from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.items import numbered
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
@@ -224,7 +225,8 @@ def _decided(
         return Understanding((readings[0],))
     refuses_time = all(one.matter is Matter.EXTENSION for one in meant) and refuses_them_all(said.words)
     needs_no_reason = said_to_it is Verdict.YES or refuses_time
-    if of_all(said) and needs_no_reason and len(meant) <= MOST:  # one card shows them all
+    are_a_row = len(_by_number(said, meant)) > 1 and said.says(DeedCue.IS_ONE_CLAUSE)  # 1号、3号的延期同意
+    if (of_all(said) or are_a_row) and needs_no_reason and len(meant) <= MOST:  # one card shows them all
         return Understanding(tuple(_reading(one, said, said_to_it, certain=False) for one in meant))
     return Understanding(
         (readings[0],), Asked("请问是哪一条？", _choices(meant[:MOST], readings[:MOST], message.today))

@@ -29,6 +29,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.cannot_be import makes_up_a_study
 from bot.language.slots.fills import OF_ITEMS, fillings
+from bot.language.slots.lengths import in_all
 from bot.language.slots.telling import wants_all_told
 from bot.language.slots.whose_leave import without_who_stays_behind
 from bot.language.weighed.matters import Weigh
@@ -173,7 +174,8 @@ def _ways_to_read(said: Said, intent: Intent, weigh: Weigh) -> Iterator[list[Rea
 
 
 def _cannot_be(said: Said, parted: list[Reading], whole: list[Reading]) -> bool:
-    return _are_within_the_stretch(parted, whole) or makes_up_a_study(said, parted)
+    adds_up = [one.intent for one in whole] == [Intent.LOG_STUDY] and in_all(said) is not None
+    return adds_up or _are_within_the_stretch(parted, whole) or makes_up_a_study(said, parted)
 
 
 def _tells_who_came(said: Said) -> bool:

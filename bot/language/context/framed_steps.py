@@ -17,12 +17,13 @@ from bot.language.pruning.step_words import A_STEP
 
 _HARMLESS = phrase(
     f"{A_STEP.pattern}|请?假|补学|申请|问题|整改|清单|材料|照片|审[批核]|[核复]查|[复经]核|核[实对]|结果|情况|如下|以下|同志|刚才?|已经?"
-    f"|看[了过完]|收到|知道|一?下|报告|汇报|麻烦|你好|可以|予以?|没问题|{NUMBER}|[两几俩][个条]?|[{PAUSE}{OH}：、）.我们的了都也就把给这那个条项人份好行不经请]"
+    f"|看[了过完]|收到|知道|一?下|报告|汇报|批复|麻烦|你好|可以|予以?|没问题|{NUMBER}|[两几俩][个条]?|[{PAUSE}{OH}：、（）【】.我们的了都也就把给这那个条项人份好行不经请]"
 )
 _OF_THEM_ALL = phrase(
     "[（ ]?(?:以上|上[面述]|这些?都?只?是)|.*(?:草稿|目标|供参考)|.{0,4}我.{0,4}(?:还没|去[核看查]|再[定看])|.*前报我"
 )
 _WHICH_LEAVE = phrase(f"(?:{DAY}{PART}?(?=的|{EVENT}|请假|：)的?{EVENT}?|{EVENT}(?=的|请假|：))")
+_WHOSE_VIEW = phrase(f"{NAME}[^，。：假]{{0,3}}(?:建议|提议|意见|想法|觉得|认为|报上?来的)")
 _ON_LEAVE = (Intent.APPROVE, Intent.REFUSE)
 
 
@@ -40,12 +41,16 @@ def stands_in_a_frame(said: Said, step: Reading) -> bool:
 
 
 def _frame(said: Said, step: Reading) -> tuple[str, list[str]]:
-    """What stands before the first of several, and the clauses behind that of the last."""
-    text = as_items(said).text if "item" in step.slots else said.text
-    each = list(re.finditer(ITEM if "item" in step.slots else NAME, text)) if step.intent in STEPS else []
+    """What stands before the first of several, and the clauses behind the second that begin with no further one."""
+    text, whose = (as_items(said).text, ITEM) if "item" in step.slots else (said.text, NAME)
+    each = list(re.finditer(whose, text)) if step.intent in STEPS else []
     if len(each) < 2:
         return "", []
-    return text[: each[0].start()], CLAUSE.findall(text[each[-1].end() :])[1:]
+    whose_view = _WHOSE_VIEW.match(text, each[0].start())
+    behind = CLAUSE.findall(text, each[1].start())[1:]
+    return text[: whose_view.end() if whose_view else each[0].start()], [
+        one for one in behind if not re.match(whose, one)
+    ]
 
 
 def _lent(said: Said, heading: str, step: Reading) -> tuple[Slots, str]:
