@@ -71,7 +71,7 @@ def _says_own(message: Message, state: str) -> bool:
     if keeps and message.says(ProblemCue.HIS_PROBLEMS):
         return True
     decides = state in ("submitted", "extension", "objection") and not keeps
-    is_the_organ = message.says(Cue.WAITS_FOR_US) or (decides and not message.particulars.names("支部"))
+    is_the_organ = message.says(Cue.WAITS_FOR_US) or (decides and not message.says(ProblemCue.OF_A_BRANCH))
     is_ours = message.says(Cue.OURS) and not is_the_organ
     return is_ours or message.particulars.names(message.branch.name, message.branch.short_name)
 

@@ -37,6 +37,7 @@ class ProblemCue(Shade):
     AT_ONCE = "立行立改|(?:立即|马上|当场)整改"
     CODED_NUMBER = "-"
     """2026-Q3-07, as the office's old lists have it."""
+    OF_A_BRANCH = "支部"
     HIS_PROBLEMS = "我(?:那|这|的)[^，。查提]{0,3}(?:问题|整改|延期)"
     NOT_BY_THAT_DAY = "号(?:肯定|可能|恐怕|怕是)?(?:来不及|太紧|完不成|搞不完|弄不完|赶不[上及])"
     MEASURES = "^(?:整改)?措施[是为：]"
