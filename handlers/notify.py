@@ -30,6 +30,7 @@ from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.slots.nudging import SEND_AT, WORDS
 from bot.store.work import Work
 
@@ -183,6 +184,8 @@ def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     ):
         return Reply(_only_these())  # who urges wants something done, and no invitation sent
     just_planned = last_plan(message, work) if event is None and day_of(message) is None else None
+    if just_planned is None and event is None and message.says(DeedCue.TO_THOSE_UNNAMED):
+        return Reply("没有发：不知道是哪几位。请说“转告某某、某某：……”，或“通知大家：……”。")
     meeting = just_planned or announcements.meant(work, message.house, by, at, event, day_of(message))
     if meeting is None and event is not None and message.says(Cue.NOT_TO_WAIT):  # that day is the notice's
         meeting = announcements.meant(work, message.house, by, at, event)

@@ -75,7 +75,8 @@ class AskedAlong:
         deed = self._deed(is_pieced=not usual.wrote)
         if self._is_passed_on() or not _has_done_it(deed):
             raise Unwanted
-        if deed.reply.text == usual.reply.text or self._is_on_the_card(usual):
+        is_put_right = usual.wrote and not deed.wrote and self.halves.goes_on_behind
+        if deed.reply.text == usual.reply.text or self._is_on_the_card(usual) or is_put_right:
             return self._with_its_answer(deed.reply) or self._left_open(deed.reply)
         leans = len(self._wordings()) > 1
         may_be_better = leans or replies.holds_a_doubt(usual.reply.text) or self._is_out_of_date(usual.reply)

@@ -10,6 +10,7 @@ from functools import cache
 
 from bot.affairs import decisions, leave_requests
 from bot.affairs.decisions import Matter
+from bot.conversation.card_of_a_step import number_on
 from bot.conversation.for_others import shown_first
 from bot.conversation.one_matter_more import one_matter_more
 from bot.conversation.router import Message
@@ -94,7 +95,7 @@ def _parts(
     found = [one for run in runs for one in run.readings]
     of_things, named = any(run.things and run.readings for run in runs), [one.branch for one in branches]
     may_be_more = len(found) > 1 or of_things or (found and named)
-    if not may_be_more or not all(map(standing_apart.is_whole, found)):
+    if not may_be_more or not all(map(standing_apart.is_whole, found)) or _hands_in_what_it_disputes(found):
         return ()
     usual, spoken_of = read(), {thing for one in pieces for thing in one.things}
     among_others = len(spoken_of) > 1 or standing_apart.is_unclear(usual)
@@ -106,6 +107,12 @@ def _parts(
         for run in sorted(runs, key=_only_visited)
         if run.readings
     )
+
+
+def _hands_in_what_it_disputes(found: Sequence[Reading]) -> bool:
+    """2号不认可。公开栏早就换过了: that is why he objects."""
+    disputed = {number_on(one) for one in found if one.intent is Intent.OBJECT_ITEM}
+    return any(one.intent is Intent.SUBMIT_ITEM and number_on(one) in disputed for one in found)
 
 
 def _is_in_a_note(runs: Sequence[Run], usual: Sequence[Understanding]) -> bool:

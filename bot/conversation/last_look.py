@@ -25,7 +25,7 @@ from bot.language.context.known_words import is_in_known_words
 from bot.language.context.new_bounds import day_he_can_come
 from bot.language.context.not_to_be_done import is_not_to_be_done
 from bot.language.context.of_last_week import day_meant
-from bot.language.context.qualified import is_only_named, is_qualified
+from bot.language.context.qualified import is_only_named, is_qualified, may_only_be_meant
 from bot.language.context.some_problems import is_left_out
 from bot.language.context.subject.no_deed import only_wants_to_know
 from bot.language.context.swapping import swapped
@@ -269,9 +269,11 @@ def _of_its_week(message: Message) -> Message:
 
 
 def needs_all_its_words(message: Message) -> bool:
-    """Also those that the reader has left out: who takes whose place; behind a no, the shorter term or who is to decide."""
+    """Also those that the reader has left out: who takes whose place; behind a no, the shorter term or who is to decide; an aim."""
     said = message.reader.whole(message.text, message.sender, message.at)
-    return bool(swapped(said) or term_instead(said) or plain_word.is_for_another(said))
+    return bool(
+        swapped(said) or term_instead(said) or plain_word.is_for_another(said) or may_only_be_meant(said)
+    )
 
 
 def _for_less_time(refusal: Message) -> Message:

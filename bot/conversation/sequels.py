@@ -110,6 +110,8 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
             return Understanding((again,))
         case Sequel.STANDS if said.says(Cue.MUST_HE) or _names_another(said, last):
             return None
+        case Sequel.STANDS if last.entry is None and read.readings[0].slots.get(GIST) == "what_counts":
+            return None  # 这个算学时不 asks for the rule, where nothing was written
         case Sequel.THANKS if _is_answered_kindly(message, read) or _grants(message, read) or said.time():
             return None
         case _:

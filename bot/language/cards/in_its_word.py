@@ -14,6 +14,8 @@ _NOT_TO_UNDO = phrase(f"{_NOT}(?:撤[回销]?|删|动)(?:我的|那[个条])?(?:
 _NOT_TO_LOG = phrase(
     f"{_NOT}(?:改动|更正|覆盖|动)原(?:来|有|先)?的?(?:记录|登记|那条)|{_ONLY_ASKED}|原[来有先]的?(?:记录|登记|那[条个]){_NOT}[动改]{_END}"
 )
+_CANCELS_AND_SAYS_WHY = phrase("(?:那|就|先|还是|暂时)*取消[掉了吧]*[，。！ ][一-鿿，。！ ]+")
+"""取消，车还没落实: the word that every card asks for, and no value behind it."""
 _GOES_ON = phrase("改[成为]|换[成个]|应该|[发转]给|但是|不过[^是]|其[他余]|只[发留要]")
 
 
@@ -22,6 +24,8 @@ def turns_it_down(said: Said, waiting: Waiting) -> bool:
     deeds = {one.intent for one in waiting.readings}
     if not waiting.question and _as_it_was(said, waiting.readings[0].intent):
         return True
+    if deeds.isdisjoint(_UNDO) and _CANCELS_AND_SAYS_WHY.fullmatch(said.text):
+        return not said.puts_a_question and not _GOES_ON.search(said.words)
     no = (
         _NOT_TO_SEND
         if deeds == {Intent.NOTIFY}

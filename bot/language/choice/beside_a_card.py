@@ -23,11 +23,12 @@ from bot.language.cards.choosing import chosen, offered, wanted
 from bot.language.cards.few_words import is_a_command, is_beside_the_card
 from bot.language.cards.part_played import with_a_part_there
 from bot.language.cards.plain_answers import is_for_an_outsider, nods, several
-from bot.language.cards.settling import tells_who_came
+from bot.language.cards.settling import CHANGES, tells_who_came
 from bot.language.choice.offering import picked, taken
 from bot.language.choice.overruling import what_it_is
 from bot.language.intents import (
     BLANK,
+    WRITES,
     Asked,
     Choice,
     Intent,
@@ -58,6 +59,13 @@ def _why_they_were_away(said: Said, waiting: Waiting) -> str | None:
     lacks_some = isinstance(present, int) and present != due
     is_of_it = card.intent is Intent.LOG_MEETING and lacks_some and not waiting.question
     return said.words if is_of_it and _ON_LEAVE.fullmatch(said.text) else None
+
+
+def _puts_the_offer_right(how: Settles, alone: Understanding, waiting: Waiting) -> bool:
+    """不对，是40分钟, where 30 are offered: alone it would be of the last meeting."""
+    offers = [one.readings for one in waiting.choices if one.readings]
+    is_a_correction = how in CHANGES and [one.intent for one in alone.readings] == [Intent.AMEND]
+    return is_a_correction and offers == [waiting.readings] and waiting.readings[0].intent in WRITES
 
 
 _LED_UP_TO = phrase("[^“”]{0,6}[，是：为]“([^“”]+)”|(?:还是|仍然?是)([^，。]{4,})")
@@ -146,6 +154,8 @@ class Settling:
         alone = self.read(text)
         said = self.marked(text)
         how = what_it_is(text, said, whole, alone, waiting)
+        if _puts_the_offer_right(how, alone, waiting):
+            return with_changes(Settles.AMEND, said, replace(waiting, question="", choices=()))
         to_an_offer = picked(text, how, alone, waiting, said.branch)
         if to_an_offer is not None:
             return to_an_offer

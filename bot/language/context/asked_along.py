@@ -70,11 +70,15 @@ _THIS = phrase("^这[个次条种样回]?的?(?:会(?![扣不算])|问题)?")
 
 
 class Halves(NamedTuple):
-    """`is_set_off`: by a word like 另外, so that the question is no part of the other's own words."""
+    """`is_set_off`: by a word like 另外, so that the question is no part of the other's own words.
+
+    `goes_on_behind`: he tells on behind the question, and may there put right what he told before it.
+    """
 
     told: str
     asked: str
     is_set_off: bool
+    goes_on_behind: bool
 
     @property
     def plainly_asks(self) -> bool:
@@ -108,7 +112,8 @@ def halves(said: Said) -> Iterator[Halves]:
         told = _without_a_joint("".join(clauses[:first]) + "".join(clauses[asking[-1] + 1 :]))
         if told and not mood.supposes(told) and not _IS_THE_TOPIC.match(asked):
             is_set_off = _JOINT.match(asked) is not None
-            yield Halves(told, _LEADS_IN.sub("", asked, 1).rstrip("，。； \n"), is_set_off)
+            is_between = first > 0 and asking[-1] < len(clauses) - 1
+            yield Halves(told, _LEADS_IN.sub("", asked, 1).rstrip("，。； \n"), is_set_off, is_between)
 
 
 def _asks(clause: str) -> bool:

@@ -5,7 +5,7 @@ Which way it does is not worked out: nothing is written without a card.
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, NAME, PERIOD
+from bot.language.marking.marks import DAY, NAME, PERIOD, MarkKind
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -42,7 +42,7 @@ def is_qualified(said: Said, deed: Intent) -> bool:
         return said.has(_NOT_WITH_HIM)
     if deed is Intent.LEAVE and said.has(_ONLY_GOES_WITH_HIM):
         return True
-    if deed is Intent.SUBMIT_ITEM and _leaves_something_for_later(said):
+    if deed is Intent.SUBMIT_ITEM and (_leaves_something_for_later(said) or may_only_be_meant(said)):
         return True
     words = _OF_ITS_CLAUSE.get(deed)
     return words is not None and len(said.words) <= LONGEST and not said.has(_SEVERAL) and said.has(words)
@@ -55,6 +55,18 @@ def _leaves_something_for_later(said: Said) -> bool:
     return when is not None and when["from"] > str(said.today)
 
 
+def may_only_be_meant(said: Said) -> bool:
+    """争取下周1号改完，2号改完: it opens with what is to come, and no word says that anything has been."""
+    found = _OPENS_WITH_AN_AIM.fullmatch(said.text)
+    if found is None or not said.marks.has(MarkKind.ITEM):
+        return False
+    when = said.part(found["when"]).aside().span(Tense.PAST) if found["when"] else None
+    return bool(found["aim"]) or (when is not None and when["from"] > str(said.today))
+
+
+_OPENS_WITH_AN_AIM = phrase(
+    f"(?:我们?)?(?P<aim>打算|计划|预计|准备|争取|力争)?(?P<when>{DAY}|{PERIOD})?[^了已，。]*[完好][^了已]*"
+)
 _OPENS_WITH_A_TIME = phrase(
     f"[，。； ]({DAY}|{PERIOD})(?!起|开始|[^，。]*(?:验收|[来复检]查|来看|继续|保持|每))"
 )

@@ -39,7 +39,9 @@ _IS_NOT_IT = {
     Intent.LOG_TALK: phrase("[，。 ](?:[他她](?:没[来在]|不在|[^，。]{2}去了)|是[^，。我]{2,4}找的)"),
     Intent.LOG_STUDY: phrase("[，。 ](?:结果)?没[学看读]成"),
     Intent.VERIFY_ITEM: phrase("再定|[，。 ][得要]先|我还?没(?:去|来得及)?[看查验](?![出到见])"),
-    Intent.OBJECT_ITEM: phrase("[，。 ].{0,4}(?:不(?:申诉|提)了|没必要。?$|(?<!不)服从)"),
+    Intent.OBJECT_ITEM: phrase(
+        f"[，。 ].{{0,4}}(?:不(?:申诉|提)了|没必要。?$|(?<!不)服从)|(?:[他她]们?|{NAME})(?:自己|[想要会来去])+(?:提|申[诉请])"
+    ),
     Intent.RETURN_ITEM: phrase("我[^，。]{0,3}没(?:空|时间|顾上)"),
 }
 _IS_BY_HIS_WORD = (Intent.APPROVE, Intent.REFUSE, Intent.LOG_TALK)

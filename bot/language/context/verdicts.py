@@ -191,7 +191,9 @@ def reason(said: Said) -> str:
     clauses = [said.plain(one) for one in re.split("[，。；！？\n]", said.text)]
     clauses = [one for one in clauses if not _ONLY_DENIES.fullmatch(one)]
     kept = [one for one in clauses if one and not one.endswith("呢") and not _SAYS_ONLY_THAT.fullmatch(one)]
-    beside = (_VERDICT.sub("", one) if len(one) <= OF_ITS_OWN else one for one in kept)
+    beside = (
+        _VERDICT.sub("", one) if len(one) <= OF_ITS_OWN else _WHICH_AND_BACK.sub("", one) for one in kept
+    )
     return "，".join(
         one
         for one in beside
@@ -202,6 +204,8 @@ def reason(said: Said) -> str:
 _ONLY_DENIES = phrase(f"(?:.{{1,6}}支部|.{{1,3}}号)?(?:的|异议|延期|申请|问题|整改)*{_DENIED.pattern}了?")
 _SAYS_WHICH = phrase(".{1,4}的|.{1,6}[那这][个条]|.{1,5}支部的?整改(?:验收)?(?:不合格)?")
 """十三支部的, 电视机那个: so short a clause only says which is meant."""
+_WHICH_AND_BACK = phrase("^.{1,5}(?:支部|号)(?:[那这][个条]|的)?先?[退打]回去?[吧啊]?(?=.{6})")
+"""十六支部那个打回去十月份没有签名: dictated without a pause, the reason begins behind the verdict."""
 OF_ITS_OWN = 8
 """老孟的不成立: so short a clause says little but the verdict."""
 _VERDICT = phrase(f"(?:{_PLAINLY_NO.pattern})(?:去|给他们?|吧|了)*")

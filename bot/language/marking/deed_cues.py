@@ -9,6 +9,7 @@ from bot.language.marking.cues import Shade
 class DeedCue(Shade):
     HE_TOOK_PART = "(?:参加|听)了?[^，。]{2,10}的|[替代陪跟][^，。]{2,5}参加"
     TOOK_PART_AGAIN = "又(?:去?参加|去|培训|[学上听]了)|另一[场个次]"
+    TO_THOSE_UNNAMED = "^(?!.*(?:开会|会议|参[加会]|时间|地点)).*(?:通知|告诉|提醒|给)一?下?[他她]们"
     WHO_LECTURED = "谁讲|主讲"
     WHETHER_ENOUGH = "够|达标"
     TOLD_IN_THAT_MONTH = "月(?:登记?|记|报)的"

@@ -96,10 +96,17 @@ def _new_room(said: Said) -> str | None:
 _FELL_THROUGH = phrase("没[开搞办上学]成")
 
 
+def _says_it_again(said: Said, day: str, target: str, to: date | None) -> bool:
+    """提前到下周一，21号: both are the new day."""
+    stands_behind = bool(target) and re.search(f"{target}[，（ 也就是]*{day}", said.text) is not None
+    return stands_behind and said.resolve(said.marks.value(day), Tense.FUTURE) == to
+
+
 def _planned_day(said: Said, target: str, to: date | None) -> date | None:
     """The day as planned; 学习日 is the Friday of the week it is moved to."""
+    others = [mark for mark in re.findall(DAY, said.text) if mark != target]
     before: Day | None = next(
-        (said.marks.value(mark) for mark in re.findall(DAY, said.text) if mark != target), None
+        (said.marks.value(mark) for mark in others if not _says_it_again(said, mark, target, to)), None
     )
     event = said.event()
     if before is not None:

@@ -105,7 +105,8 @@ def _names_nothing(one: Reading) -> bool:
 def notice(said: Said) -> list[Reading]:
     """Who is to be told, and of what: of a meeting where nothing else is named."""
     what = _what(said)
-    people = [person.name for person in _without_their_offices(said.part(_SPARED.sub("", said.text))).named()]
+    told = said.part(_ONLY_RECEIVES.sub(r"\1", _SPARED.sub("", said.text)))
+    people = [person.name for person in _without_their_offices(told).named()]
     of_session = what in ("event", "make_up", "check_in")
     over = what == "make_up" or NOT_LOGGED.search(said.words)
     day = said.session_day(said.event(), Tense.PAST if over else Tense.FUTURE)
@@ -124,6 +125,8 @@ def notice(said: Said) -> list[Reading]:
     ]
 
 
+_ONLY_RECEIVES = phrase(f"((?:通知|告诉|提醒|催)一?下?[他她]们[^，。]*[交发报送][给到]){NAME}")
+"""通知他们把心得发给李娜: it is not she who is told."""
 _SPARED = phrase(
     f"^{NAME}(?:让|叫|要求|要我|说)[我你咱]?们?[再去]?(?=催|提醒)"
     f"|(?<=[，。 ]){NAME}(?:[、和]?{NAME})*[^，。催{NAME[1:-1]}]{{2,10}}，?(?:就|先)*(?:不[用要必]|别)(?:催|提醒)"
