@@ -24,6 +24,7 @@ from bot.language.context import pronouns
 from bot.language.context.among_cards import may_sort
 from bot.language.context.among_many import apart_from_its_quote, own_line
 from bot.language.context.anew import may_stay_with_a_branch
+from bot.language.context.as_a_question import as_questions
 from bot.language.context.asked_about import with_its_subject
 from bot.language.context.asked_along import Halves, halves
 from bot.language.context.dues_stand import may_tell_of_dues
@@ -46,6 +47,7 @@ from bot.language.context.subject.parts import is_a_lookup, is_read_as_another, 
 from bot.language.context.tacked_on import may_have_an_errand
 from bot.language.context.verdicts import verdict
 from bot.language.context.worries import may_be_of_his_matter, worry
+from bot.language.context.would_you import as_a_plain_order
 from bot.language.exactly import put_off
 from bot.language.exactly.gists import has_gist
 from bot.language.figures import question
@@ -249,6 +251,8 @@ class Listener:
             or (speaker.offices and (may_tell_of_dues(text) or may_move_it(text)))
             or may_tell_of_it(text)
             or may_have_an_errand(text)
+            or as_a_plain_order(text)
+            or as_questions(text)
             or (speaker.offices and may_be_of_our_list(text))
         ):
             return False

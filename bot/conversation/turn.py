@@ -16,6 +16,7 @@ from bot.conversation import (
     answer_and_change,
     asked_along,
     asked_back,
+    asked_politely,
     binding,
     called_off,
     faults_changed,
@@ -199,10 +200,12 @@ class Dialogue:
         pieces = in_pieces.Pieces(message, alone, before, waits, work)
         others = [
             *called_off.the_record(message, work),
+            *(asked_politely.as_an_order(message, goes_on) if waits is None else ()),
             *pieces.second_try(),
             *matter_in_hand.as_weighed(message, alone, work),
             *task_given.to_be_told(message, work),
             *(about_it.second_tries(message, goes_on, work) if waits is None else ()),
+            *(asked_politely.as_a_question(message, goes_on) if waits is None else ()),
         ]
         usual = partial(or_rather, message, lambda: self._in_context(message, sense, work), others, work)
         if sense.only_asks and not is_of_what_waits(message, before, work, may_write=True):

@@ -142,7 +142,7 @@ def may_be_of_a_request(said: Said) -> bool:
     return _OF_A_REQUEST.search(said.words) is not None or said.first(NAME) is not None
 
 
-_OF_THE_INSPECTION = phrase("检查(?![过了完])|要查")
+_OF_THE_INSPECTION = phrase("[督检]查(?![过了完])|要查|我(?:负责|分?管|那些)的?支部")
 
 
 def is_of_something_else(said: Said, pushed: Said) -> bool:

@@ -12,7 +12,7 @@ from bot.language.choice.own_words import own_words
 from bot.language.exactly.gist_slots import is_of_all, is_office, named_beside
 from bot.language.exactly.procedure import asked_about
 from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Slots, Understanding
-from bot.language.marking.marks import BRANCH, NAME
+from bot.language.marking.marks import BRANCH, NAME, MarkKind
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
@@ -211,6 +211,8 @@ def _may_be_meant(gist: str, said: Said) -> bool:
         return False
     if gist == "all_calendars" and said.names_own_branch():
         return False
+    if gist == "overview" and said.marks.has(MarkKind.ITEM):
+        return False  # 3号问题的具体情况
     if gist == "wrong_record":  # who keeps the records corrects them
         return not (others and "我" not in said.words) and not speaker.offices & RECORDING
     if gist == "rectifying" and (asked_about(said) is not None or said.branch_name(default=False)):

@@ -11,7 +11,7 @@ from bot.language.marking.said import reading
 from bot.language.phrase import phrase
 
 HIS_POINTS = "points of his branches"
-_HIS = "^(?!.*(?:[催醒]|通知|整改|问题|[打给评].{0,3}分|记一|录|台账|标准|怎么|去年|20[0-9]{2}))(?:我(?:负责|管|要?检?查)|分给我)的[这那]?(?:几|[0-9十]+)?个?支部"
+_HIS = "^(?!.*(?:[催醒]|通知|整改|问题|[打给评].{0,3}分|记一|录|台账|标准|怎么|去年|20[0-9]{2}))(?:我(?:负责|管|要?检?查)|分给我)的?[这那]?(?:几|[0-9十]+)?个?支部"
 
 
 def only_inspects(speaker: Person) -> bool:

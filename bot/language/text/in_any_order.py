@@ -1,0 +1,97 @@
+"""哪些请假还没批, 没批的假列一下: a short question is known by the words that it needs, in whatever order [decision 194].
+
+Beside those it may hold only words that ask. One word more, and it is left to the weights.
+"""
+
+import re
+from collections.abc import Callable
+from typing import NamedTuple
+
+from bot.domain.people import Person
+from bot.domain.permissions import may_rank
+from bot.language.phrase import phrase
+from bot.language.text.askers import a_member, an_inspector, an_officer, anybody, of_the_organ
+
+_WHICH = "哪一?[些个家几]个?|什么|啥|谁|多少|几[个条项次回]?"
+_SHOW = "[查看列说][一查看说]?[下出]来?|查[查询]|看看|说说|列给我|告诉我|名单"
+_ASKS = f"{_WHICH}|{_SHOW}|有没有|吗"
+_ONLY_ASKS = f"{_ASKS}|请问|我想(?:知道|了解)一?下?|[帮给]我|麻烦|现在|目前|情况|[请把都有是的啊呀呢，。？?]"
+_OURS, _ALL = "(?:我们|咱们?|本)?支部|我们|咱们", "全院|我院|各?党?支部"
+_LEAVE, _NOT_YET = "请假申请|假条|请?假", "还?(?:没有?|未)|等?待"
+
+
+class ByItsWords(NamedTuple):
+    """Each of `needs` is there, and nothing is left beside `all_of_it`."""
+
+    asked_by: Callable[[Person], object]
+    plainly: str
+    needs: tuple[re.Pattern[str], ...]
+    all_of_it: re.Pattern[str]
+
+
+def _by(asked_by: Callable[[Person], object], plainly: str, *needs: str, may: str = "") -> ByItsWords:
+    known = "|".join(filter(None, (*needs, may, _ONLY_ASKS)))
+    return ByItsWords(asked_by, plainly, tuple(map(phrase, needs)), phrase(known))
+
+
+_QUESTIONS = (
+    _by(
+        anybody, "每年要学多少学时", "每年|一年", "要求|需?要|得|应该?|至少|必须|规定", "(?:多少|几)个?(?:小时|钟头|学时)",
+        may="学习|[学够满像]|党员|我们?|这样|老同志",
+    ),
+    _by(
+        a_member, "我今年缺勤了几次", "我", "缺[席勤]?[了过]?|没有?(?:去|参加)", "哪些|[几多]少?[次回]",
+        may="今年|一共|会议?|活动|哪",
+    ),
+    _by(
+        a_member, "我的假谁批", _LEAVE, "我|假条", "(?:交给|由|找)?谁来?", "审[批核]|批准?|同意", may="应?该|需?要|那个?|给",
+    ),
+    _by(an_officer, "还有谁的假没批", _LEAVE, "还?(?:没有?|未)审?批准?", "哪些|列出来?|列一?下", may="还"),
+    _by(an_officer, "我们支部哪里扣分了", "[扣失]分(?:项目?|点)", "哪些|什么", _OURS),
+    _by(
+        an_officer, "我们还有哪些问题没整改", f"(?:{_NOT_YET})整改完?", "问题", _WHICH, may=f"{_OURS}|还",
+    ),
+    _by(
+        an_officer, "整改什么时候到期", "整改", "最[晚迟]", "(?:什么|啥)时候|哪天|几号", "提?交|完成",
+        may=f"{_OURS}|[要得前]",
+    ),
+    _by(anybody, "整改延期有什么规定", "延期", "最[长多]", "几天|多久|多少天", may="整改|能|可以|给"),
+    _by(an_inspector, "这次检查查什么", "[督检]查", "(?<![督检])[查看]些?(?:什么|啥)|内容(?:清单)?", may="[去到该要]|支部"),
+    _by(
+        of_the_organ, "各支部整改有异议的", "异议", _ASKS,
+        may=f"{_ALL}|对?(?:[督检]查)?问题|被?提出?了?|待(?:处理|复核)",
+    ),
+    _by(
+        may_rank, "谁申请延期了", "申请", "延期|延长(?:整改)?期限", _ASKS, may=f"{_ALL}|整改|提?交|待审?批|[人了]",
+    ),
+    _by(
+        of_the_organ, "哪些问题还没签收", "都签收了[吗没]|还?(?:没有?|未)签收", "问题(?:清单)?", _ASKS, may=f"{_ALL}|下[发达]",
+    ),
+    _by(may_rank, "哪些问题快到期了", "(?:快要?|即将)[超逾到]期", "问题|整改", _ASKS, may=f"{_ALL}|了"),
+    _by(
+        of_the_organ, "哪些支部还没检查", "[督检]查", "进[展度]|进行到哪一?步|完成了多少",
+        may="[这本][次轮]|怎么样|如何|了",
+    ),
+    _by(of_the_organ, "哪些支部一票否决", "被一票否决", "支部", _SHOW),
+    _by(an_officer, "还差哪些会", "三会一课", "完成情况", _SHOW, may=_OURS),
+    _by(may_rank, "哪个支部得分最低", "得分|分数|成绩", "最[少低差]", "支部", may="全院"),
+    _by(
+        may_rank, "现在谁够得上五星", "五星级?", "(?:能|可以|有望)评上?|达到", "哪[些几]个?|谁|列出", may="支部|标准",
+    ),
+    _by(
+        may_rank, "哪些支部学时不够", "学时", "滞后|[跟赶]不上|没[跟赶]上", "支部", may="进度",
+    ),
+    _by(may_rank, "共性问题有哪些", "问题", "最(?:常见|普遍)", may=_ALL),
+    _by(may_rank, "全院有多少党员", "我院", "党员", "(?:多少|几)[个名位]?", may="[一总]?共"),
+)  # fmt: skip
+
+
+def by_its_words(text: str, speaker: Person) -> str:
+    """The question in the words in which it is known; empty where it is none of these."""
+    fitting = (
+        one.plainly
+        for one in _QUESTIONS
+        if all(each.search(text) for each in one.needs) and one.asked_by(speaker)
+        if not one.all_of_it.sub("", text)
+    )
+    return next(fitting, "")
