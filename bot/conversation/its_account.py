@@ -55,6 +55,7 @@ def with_its_account(message: Message, as_usual: AsUsual, work: Work) -> tuple[P
         return (PartSaid(message.text, noted(_not_handed_in(message, meant))),) if is_misread else ()
     steps, usual = (_steps(message, told), plainly_read(as_usual)) if told.account else ([], [])
     wants_more = bool(usual[1:]) and any(one.intent not in _MAY_BE_AN_ACCOUNT for one in usual)
+    wants_more |= len({number_on(one) for one in usual if "until" in one.slots}) > len(told.numbers)
     logged = [one for one in usual if one.intent in _MAY_BE_LOGGED_TOO]
     if logged and logged != usual and "，" not in told.account:
         return ()  # 1号改好了，12月党费收齐了 are two matters

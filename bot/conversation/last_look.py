@@ -23,7 +23,7 @@ from bot.language.context.his_pause import from_its_first_day
 from bot.language.context.in_one_run import is_easily_mistaken
 from bot.language.context.known_words import is_in_known_words
 from bot.language.context.new_bounds import day_he_can_come
-from bot.language.context.not_to_be_done import is_not_to_be_done
+from bot.language.context.not_to_be_done import bids_us_wait, is_not_to_be_done
 from bot.language.context.of_last_week import day_meant
 from bot.language.context.qualified import is_only_named, is_qualified, may_only_be_meant
 from bot.language.context.some_problems import is_left_out
@@ -72,6 +72,8 @@ def doubt(message: Message) -> Wavers | None:
     if message.confirmed or message.tap is not None or message.slots.get("what") == NOT_OUT:
         return None
     if not message.answers and is_not_to_be_done(clean(message.text), message.intent):
+        return Wavers.NOT_WANTED
+    if message.alone and message.intent in WRITES and bids_us_wait(clean(message.text)):
         return Wavers.NOT_WANTED
     may_be_unreal = (
         (message.alone or (message.intent is Intent.LOG_DUES and message.says(DeedCue.IS_ONE_CLAUSE)))

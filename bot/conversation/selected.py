@@ -97,10 +97,16 @@ def _before_him(message: Message, work: Work, picked: Picked, fits: Fits) -> lis
     return listed if len(listed) > 1 else cases if len({one.item.branch for one in cases}) == 1 else []
 
 
+def _has_been_put_right(alone: Understanding) -> bool:
+    """4号、5号通过，5号说错了，是6号: problem by problem, the slip would stand."""
+    is_whole = alone.asked is None and all("item" in one.slots for one in alone.readings)
+    return alone.turned and is_whole and len({one.intent for one in alone.readings}) == 1
+
+
 def of_each_problem(message: Message, alone: Understanding, work: Work) -> tuple[PartSaid, ...]:
     """Of who answers for his branch's problems."""
     may_be = is_his_own(message) and message.sender.offices and not message.sender.roles
-    if not may_be or not may_name_several(message.text):
+    if not may_be or not may_name_several(message.text) or _has_been_put_right(alone):
         return ()
     open_ones = {
         one.item.number for one in filter(ours(message), work.cases.of_branch(message.sender.branch))
@@ -112,6 +118,8 @@ def of_each_problem(message: Message, alone: Understanding, work: Work) -> tuple
 
 def of_each_handed_in(message: Message, alone: Understanding, work: Work) -> tuple[PartSaid, ...]:
     """The same of who verifies: 1号通过2号不通过."""
+    if _has_been_put_right(alone):
+        return ()
     if not is_his_own(message) or not message.sender.roles or not may_name_several(message.text):
         return ()
     words, waiting = clean(message.text), _to_verify(message, work)

@@ -22,6 +22,7 @@ from bot.language.exactly.gists import GIST
 from bot.language.exactly.reminding import once_more
 from bot.language.intents import SHOWN_FIRST, WRITES, Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.marks import NAME
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
@@ -221,7 +222,11 @@ def _passed_on(message: Message, read: Understanding, said: Said, last: Exchange
     whom = named.slots if named is not None else _spoken_of(message, last)
     first = read.readings[0]
     own = str(first.slots.get(WORDS, ""))
-    if len(own) > A_FEW_WORDS or (named is None and len(said.words) > A_MESSAGE):
+    if (
+        len(own) > A_FEW_WORDS
+        or (named is None and len(said.words) > A_MESSAGE)
+        or said.says(DeedCue.HE_WILL_ASK)
+    ):
         return None
     is_a_reminder = read.asked is None and first.intent is Intent.NOTIFY and "what" in first.slots
     if last.before is Before.LIST:

@@ -62,6 +62,7 @@ from bot.language.pruning.day_by_day import day_by_day
 from bot.language.pruning.letter import its_body, without_formulas
 from bot.language.pruning.row_by_row import row_by_row
 from bot.language.pruning.standing import Read, what_stands
+from bot.language.pruning.struck_through import without_what_is_struck
 from bot.language.pruning.two_meetings import of_one_day_and_room, with_the_next_one
 from bot.language.slots.desk import documents
 from bot.language.slots.fault_sheet import as_a_sheet
@@ -97,6 +98,7 @@ _CALLS_UPON = phrase(r"@(\w{2,4})\s[^我@]*(?:你|自己|记得)")
 
 Abridge = Callable[[Said, Understanding, Read], Understanding]
 ReadOf = Callable[[str, Person, datetime], Understanding]
+Mend = Callable[[str, Marks], str]
 Position = tuple[object, ...]
 
 
@@ -257,9 +259,11 @@ class Reader:
         found = (what_stands if is_part else _in_the_end)(whole, as_said, again)
         if is_part or is_abridged:
             return found
-        return self._abridge(
+        found = self._abridge(
             whole, found, lambda words: self._read(words, speaker, at, Marks(), is_abridged=True)
         )
+        uncorrected = partial(self._marked, plain, speaker, at, mend=lambda text, _: text)
+        return without_what_is_struck(whole, lambda: uncorrected(Marks()), found)
 
     def _as_said(self, whole: Said, plain: str) -> Understanding:
         studied = of_material(whole.aside().in_its_mood()) if names_material(plain) else None
@@ -350,7 +354,9 @@ class Reader:
         named = {marks.value(one) for one in re.findall(BRANCH, marked)}
         return str(named.pop()) if len(named) == 1 else ""
 
-    def _marked(self, plain: str, speaker: Person, at: datetime, marks: Marks) -> Said:
+    def _marked(
+        self, plain: str, speaker: Person, at: datetime, marks: Marks, mend: Mend = as_corrected
+    ) -> Said:
         source = text = as_meant(written_out(as_restarted(plain)), self._people.covers)
         text = self._people.mark_exact(text, speaker, marks, self._spoken_of(text) if speaker.roles else "")
         text = self._branches.mark(text, marks)
@@ -360,7 +366,7 @@ class Reader:
         text = mark_items(mark_counted_days(text, marks), marks)
         text = within_their_frames(mark_dates(text, marks), marks, at.date())
         text = with_their_labels(self._people.mark_inexact(text, speaker, marks))
-        text = with_topics_as_words(as_corrected(mark_numbers(text, marks), marks), marks)
+        text = with_topics_as_words(mend(mark_numbers(text, marks), marks), marks)
         branch = self._roster.branch(speaker.branch)
         said = Said(
             text,

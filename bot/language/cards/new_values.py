@@ -67,6 +67,8 @@ _KNOWN: tuple[tuple[str, Callable[[Said, Slots], bool]], ...] = (
 _ELSEWHERE = phrase(
     "(?:[挪改移换]|放(?=到))(?:到|至|在|去|成|为|用)?(?P<to>[^，。；\n ]{1,16}(?:[室厅馆堂园楼院]|法庭|门口|中心|广场|基地|旧址|社区))"
 )
+_TO_A_NUMBERED_ROOM = phrase("[挪换](?:到|去|在)?([1-9][0-9]{2})吧?。?$")
+"""换312吧"""
 
 
 _CALLED = phrase("^(?![^，。]*(?:室|厅|楼)[^，。]*(?:不|占|没))地点(?:就是|：)")
@@ -74,6 +76,8 @@ _CALLED = phrase("^(?![^，。]*(?:室|厅|楼)[^，。]*(?:不|占|没))地点(
 
 def new_place(said: Said, card: Slots) -> str | None:
     """三楼被占了，换到调解室: where it is moved to, else the first place that the card does not name."""
+    if numbered := _TO_A_NUMBERED_ROOM.search(said.words):
+        return numbered[1]
     moved = _ELSEWHERE.search(said.text)
     if moved is not None and not re.search(f"{DAY}|{TIME}", moved["to"]):
         return said.plain(moved["to"])

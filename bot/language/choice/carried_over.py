@@ -92,11 +92,16 @@ def with_their_branch(text: str, whole: Said) -> str:
 _AFTER_THAT = phrase(
     "[，。； ]*(?:还|又|顺[便带]|[散开]完?会[以之]?后|会后|之后|然后|接着)[^，。；]*(?:[谈聊学][了过]|[谈聊学][^，。；]{1,4}了)"
 )
+_EARLY_THAT_DAY = phrase("[上中下]午|早上")
+_LATER_THAT_DAY = phrase(f"[，； ]*{PART}[^，。；]*(?:自学|[谈聊学]了)")
 
 
 def with_its_day(text: str, whole: Said) -> str:
     """昨天自学仨小时，还和张明谈了心: the day that has been named for the deed before it."""
-    goes_on = _AFTER_THAT.match(text) and not re.search(DAY, text)
+    is_later = _LATER_THAT_DAY.match(text) and _EARLY_THAT_DAY.search(
+        whole.marks.plain(whole.text.partition(text)[0])
+    )
+    goes_on = (_AFTER_THAT.match(text) or is_later) and not re.search(DAY, text)
     before = whole.text.partition(text)[0] if goes_on else ""
     days = re.findall(DAY, before)
     day = whole.part(days[0]).glance(Tense.PAST) if len(days) == 1 and not Cue.LEAVE.is_in(before) else None

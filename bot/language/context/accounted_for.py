@@ -205,6 +205,24 @@ def _passes_over_a_study(told: Reckoning) -> bool:
     return is_of_study and bool(days) and all(day and day > str(coming) for day in days)
 
 
+def _lies_outside_its_time(told: Reckoning) -> bool:
+    """A week or month to come is named, and the leave is before it; one that is over, and the study is after it."""
+    said, (deed, *others) = told.said, told.deeds
+    named, day = said.first(PERIOD), deed.slots.get("date")
+    if others or not day or named is None or named.unit not in ("week", "month"):
+        return False
+    if deed.intent is Intent.LEAVE:
+        is_said = said.has(_ONLY_AFTERWARDS) or not all(one.is_bare for one in said.values(DAY))
+        return bool(day < str(named.span(said.today, Tense.FUTURE)[0])) and not is_said
+    is_told = deed.intent in (Intent.LOG_STUDY, Intent.LOG_TALK) and said.has(_OPENS_WITH_IT)
+    return is_told and bool(day > str(named.span(said.today, Tense.PAST)[1]))
+
+
+_OPENS_WITH_IT = phrase(f"^我?{PERIOD}")
+_ONLY_AFTERWARDS = phrase(f"(?:假|不了).*{PERIOD}")
+"""学习请假，下周补上."""
+
+
 def _has_a_length_worked_out(told: Reckoning) -> bool:
     """党章和准则各一小时: the minutes that would be written were not said."""
     lengths = told.of(MarkKind.LENGTH)
@@ -241,6 +259,7 @@ SIGNS: tuple[Callable[[Reckoning], bool], ...] = (
     _may_be_another_ones,
     _may_be_of_other_days,
     _passes_over_a_study,
+    _lies_outside_its_time,
     _has_a_length_worked_out,
     _runs_on,
     _tells_of_everybody,

@@ -27,6 +27,12 @@ _HE_SEES_TO_IT = phrase(
 """催过了; 我回头催一下: nothing is to be sent."""
 _IS_NOT_HIS = phrase("[^，。 ]{2,6}不[归由是][一-鿿]{2,4}(?:管|负责)[的了。]*")
 LONGEST = 40
+_DO_NOTHING_YET = phrase("^[^：]*[。？][请你您]*(?:先|暂时?)(?:不要|别|不用?)操作。?$")
+
+
+def bids_us_wait(words: str) -> bool:
+    """A last sentence of its own, whatever deed was spoken of."""
+    return _DO_NOTHING_YET.match(words) is not None
 
 
 def is_not_to_be_done(words: str, deed: Intent) -> bool:

@@ -22,6 +22,9 @@ _ONLY_A_VALUE = phrase(
     "|事|[就也都]|[是的了吧啊哈有在：]|[早晚]上?|夜里"
 )
 _OF_THE_DEED = phrase("[学看读补谈聊唠听]|参加|笔记|交流|沟通")
+_IS_NOT_WHAT_HE_DID = phrase(
+    "没|[叫让劝催]我|要求|建议|规定|最多|只[能准许]|每[隔次学看]|就[得要]?(?:歇|休息|累|困)"
+)
 _BEFORE_ITS_DAY = phrase("上[次回]|好久|很久|之前|以前|前[些几阵段]|[节庆年假]前")
 _SOMEBODY_ELSE = phrase(
     f"(?:{DAY}|{PART})(?:我家?的?)?(?:{KIN}|[让叫](?!我)[^，。 ]{{2,3}}|实习生)(?:在家)?(?:自学|补学|学了)|这是[帮替给]?[^，。我]{{0,2}}我?[^，。 ]{{2,3}}请?的，他"
@@ -77,7 +80,7 @@ def _may_give_one(said: Said, clause: str, before: str, one: Reading) -> bool:
         return not re.search(LENGTH, clause) or _tells_it(said, before, one) or not away.reason(before)
     return (
         _OF_THE_DEED.search(clause) is not None
-        and "没" not in clause
+        and not _IS_NOT_WHAT_HE_DID.search(clause)
         and (one.intent in _STUDIES or _tells_it(said, clause, one))
     )
 

@@ -14,6 +14,8 @@ _N = f"(?:[0-9]{{1,3}}|[{CHINESE}]{{1,3}})"
 _NUMBER = phrase(
     f"(?<![0-9月{CHINESE}])(?:问题(?P<behind>[0-9]{{1,3}})号?|(?P<before>{_N})号{NO_PLACE}(?:问题)?|第(?P<place>{_N})条(?:问题)?)"
 )
+_BEFORE_THE_LAST = phrase("(?:^|(?<=[，。； 、]))([0-9]{1,3})(?=、(?:[0-9]{1,3}、)*[0-9]{1,3}号)")
+"""5、6号"""
 _LEADS_TO_A_DAY = phrase("(?:[到至于在缺是等从]|月|延期|计划|预计|最[迟晚])$")
 _FOLLOWS_A_DAY = phrase("[之以]?前|那天|[上下]午|回来|[到至][0-9]")
 _OF_ALL_AGAIN = phrase("(?<=[，。； ])(?:[两三这][几两]?[个条])?(?:都|全部|均)")
@@ -67,6 +69,7 @@ def may_name_several(text: str) -> bool:
 
 def problem_by_problem(words: str, numbers: Collection[str]) -> list[OfProblems]:
     """Nothing unless it begins with one of these problems and goes on to another."""
+    words = _BEFORE_THE_LAST.sub(r"\1号", words)
     heads = _heads(words, numbers) if len(words) <= LONGEST else []
     if not heads or not _OPENS.fullmatch(words, 0, heads[0][0].start()):
         return []

@@ -36,7 +36,7 @@ _CLAUSE = phrase(f"[^{_PAUSES}]+")
 _MARK = ANY_MARK.pattern
 _COUNTED = phrase(f"(?<![^{_PAUSES}]){NUMBER}号{NO_PLACE}")
 _IS_A_FAULT = phrase(f"{MAY_BE_WRONG}不对")
-_MAY_BE = phrase(f"[{_PAUSES}：].|[也都]|而是|分别|依次|前者|一个|每[天晚]")
+_MAY_BE = phrase(f"[{_PAUSES}：].|[也都各]|而是|分别|依次|前者|一个|每[天晚日]|天天")
 
 
 def may_spare_words(words: str) -> bool:
@@ -147,11 +147,20 @@ def _under_a_heading(said: Said) -> Iterator[list[str]]:
         yield [f"{one[1]}{found['verb']}，{one[2]}" for one in entries if one]
 
 
-_DAILY = phrase(f"我?从?({DAY})[到至]({DAY})[，我]*每[天晚]都?([^{_PAUSES}]*{LENGTH}[^{_PAUSES}]*)")
+_DAILY = phrase(
+    f"我?从?({DAY})[到至~-]({DAY})[，我]*(?:每[天晚日]|天天)都?([^{_PAUSES}]*{LENGTH}[^{_PAUSES}]*)"
+)
+
+
+_ON_EACH_OF_THEM = phrase(
+    f"我?(?P<days>{DAY}{PART}?(?:{_AND}?{DAY}{PART}?)+)(?:{LENGTH})?[，我]*(?:每[天晚日]都?|各(?!自[^学])|都)(?P<deed>[^{_PAUSES}]*{LENGTH}[^{_PAUSES}]*)"
+)
 
 
 def _every_day(said: Said) -> Iterator[list[str]]:
-    """周一到周三每天自学一小时"""
+    """周一到周三每天自学一小时; 周六周日各学了两小时"""
+    if found := _ON_EACH_OF_THEM.fullmatch(said.text):
+        yield [day + found["deed"] for day in re.findall(DAY, found["days"])]
     if found := _DAILY.fullmatch(said.text):
         first, last = (said.part(found[at]).glance(Tense.PAST) for at in (1, 2))
         if first and last and last <= said.today and (days := (last - first).days) < MOST:

@@ -173,7 +173,9 @@ def gives_time(said: Said) -> bool:
     return len(said.words) <= SHORT and _GIVES.search(said.text) is not None
 
 
-_OF_ALL = phrase("都|全|一起|(?<!第)[两俩仨三四五六七八九十几\\d][个条项份]")
+_OF_ALL = phrase(
+    "都|均(?=同意|予|通过|批|不)|(?<![齐完不健安周])全(?![会院年面文])|一起|(?<!第)[两俩仨三四五六七八九十几\\d][个条项份]"
+)
 
 
 def of_all(said: Said) -> bool:

@@ -12,6 +12,7 @@ from bot.language.choice.own_words import own_words
 from bot.language.exactly.gist_slots import is_of_all, is_office, named_beside
 from bot.language.exactly.procedure import asked_about
 from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Slots, Understanding
+from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, NAME, MarkKind
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said, reading
@@ -105,6 +106,7 @@ _FOR_HIM = phrase("[帮给替代][他她]也?签")
 _WHAT_IT_COUNTS_AS = phrase("[算是].{1,6}还是|[要用需]不[要用需]|还?[要用][补请].{0,2}[吗不么]")
 _LOOK_UP = frozenset({Intent.QUERY_OWN, Intent.QUERY_MISSING})
 _TO_BE_WRITTEN = phrase("(?:帮我|给我|请|麻烦)(?:登记|记)(?:一?下|一笔)|给我?记上(?![没了])")
+_HOW_MANY_ASK = phrase("(?:多少|几个?)人请了?假")
 _OF_A_REMINDER = phrase("提醒|[叫喊]我")
 
 _PLAIN = frozenset({Intent.CONFIRM, Intent.CANCEL, Intent.REFUSE_SECRET})
@@ -213,6 +215,14 @@ def _may_be_meant(gist: str, said: Said) -> bool:
         return False
     if gist == "overview" and said.marks.has(MarkKind.ITEM):
         return False  # 3号问题的具体情况
+    if gist == "notice_sent" and "签收" in said.words and "问题" in said.words:
+        return False
+    if (
+        gist == "totals"
+        and _HOW_MANY_ASK.search(said.words)
+        and (said.glance(Tense.FUTURE) or said.today) > said.today
+    ):
+        return False
     if gist == "wrong_record":  # who keeps the records corrects them
         return not (others and "我" not in said.words) and not speaker.offices & RECORDING
     if gist == "rectifying" and (asked_about(said) is not None or said.branch_name(default=False)):

@@ -216,12 +216,26 @@ _TO_SOMEBODY = phrase(
 )
 
 
+_TO_ONE_OF_THEM = phrase(
+    f"(?:请|麻烦|你|[帮替]我)*(?:[跟给和]({NAME})[说讲].?[声下]|(?:转告|告诉)({NAME}))[，： ]+(?P<words>.{{4,}})"
+)
+
+
+def _for_one_of_several(said: Said) -> str:
+    """跟张庭长说一声，…, where the roster does not tell who that is."""
+    found = _TO_ONE_OF_THEM.fullmatch(said.text)
+    is_unclear = found is not None and said.marks.value(found[1] or found[2]).person is None
+    return said.plain(found["words"]).rstrip("。") if found and is_unclear else ""
+
+
 def _to_whom(said: Said, read: Understanding) -> Understanding | None:
     """帮我给芳姐带个话，…: the words are kept while he is asked who that is."""
+    words = _for_one_of_several(said) if read.readings[0].intent not in WRITES else ""
     found = _TO_SOMEBODY.fullmatch(said.words) if read.readings[0].slots.get("what") == "relay" else None
-    if found is None or said.first(NAME) is not None:
+    words = words or (found["words"] if found and said.first(NAME) is None else "")
+    if not words:
         return None
-    word = reading(Intent.NOTIFY, **{WORDS: without_numbers(found["words"]), TO: PASSED_ON})
+    word = reading(Intent.NOTIFY, **{WORDS: without_numbers(words), TO: PASSED_ON})
     asked = Asked("请问转告给谁？请说名册上的姓名。", name_into=f"转告{BLANK}：{word.slots[WORDS]}")
     return Understanding((word,), asked)
 

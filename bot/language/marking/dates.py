@@ -7,8 +7,9 @@ from typing import Any
 
 from bot.language.marking import times
 from bot.language.marking.days import LAST, WEEKDAYS, Counted, Day, DaySpan
-from bot.language.marking.marks import DAY, EVENT, NAME, PERIOD, MarkKind, Marks
+from bot.language.marking.marks import DAY, EVENT, NAME, PART, PERIOD, MarkKind, Marks
 from bot.language.marking.numbers import small
+from bot.language.marking.same_week import in_their_week
 from bot.language.phrase import phrase
 
 _N = r"(?:\d{1,2}|[一二三四五六七八九十廿卅]{1,3})"
@@ -96,8 +97,10 @@ def mark_dates(text: str, marks: Marks) -> str:
     if not marks.has(MarkKind.DAY):
         return marked
     marked = _TWO_DAYS.sub(lambda found: _merge(found, marks), marked)
+    marked = _GOES_ON_FROM_IT.sub(lambda found: _from_that_day(found, marks), marked)
     marked = _THAT_DAY.sub(lambda found: _as_named(found, marks), marked) if "当天" in text else marked
     marked = _ITS_WEEK_FIRST.sub(lambda found: _of_that_week(found, marks), marked)
+    marked = in_their_week(marked, marks)
     marked = _HELD_INSTEAD.sub(lambda found: _of_that_month(found, marks), marked)
     marked = _SIDE_BY_SIDE.sub(lambda found: _of_that_month(found, marks), marked)
     return _ITS_EVE.sub(lambda found: _beside(found, marks), marked)
@@ -119,6 +122,23 @@ def _as_named(found: re.Match[str], marks: Marks) -> str:
     if marks.plain(found[3]) != "当天":
         return found[0]
     return found[1] + found[2] + marks.put(MarkKind.DAY, marks.value(found[1]), "当天")
+
+
+_GOES_ON_FROM_IT = phrase(
+    f"(?P<day>{DAY})(?P<told>[^{DAY[1:-1]}。]*[了学][^{DAY[1:-1]}。]*，)(?P<then>{DAY}|同一?天|次日|隔天|当(?=晚))"
+    f"(?=(?:{PART}|晚)?[也又还我]*(?:[和跟找与]{NAME}|自学|开了))"
+)
+_A_DAY_LATER = ("次日", "隔天")
+
+
+def _from_that_day(found: re.Match[str], marks: Marks) -> str:
+    """14号开了支委会，次日和李娜谈了心: in words that mean the same where its clause is read alone."""
+    day, words, then = marks.value(found["day"]), marks.plain(found["day"]), marks.plain(found["then"])
+    if day.then is not None or (then != found["then"] and then != "当天"):
+        return found[0]
+    if then in _A_DAY_LATER:
+        day, words = replace(day, then=Counted(1)), f"{words}的后一天"
+    return found["day"] + found["told"] + marks.put(MarkKind.DAY, day, words)
 
 
 _SIDE_BY_SIDE = phrase(f"({DAY})([和、跟与及])({DAY})")

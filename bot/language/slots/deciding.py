@@ -22,6 +22,7 @@ _YES = phrase(
     "(?<!没)(?<!未)(?<!待)同意|(?<![没未待谁大上这那一用])批(?![评发次复改注量]|没|过没)|准(?:了|假|他|她)|^(?:就|都|的|那|也)*可以(?:的|吧)?$|可以请|(?:的|那个)可以[的吧]?$"
 )
 _HE_MAY = phrase(f"{NAME}的?(?:可以|行|得)[的吧啦]?")
+_AND_HIS = phrase(f"还有{NAME}(?:[、和]{NAME})*的?")
 _CLAUSE = phrase(r"[^，。；！\n ]+")
 WAS_TOLD_THEN = phrase(f"{DAY}[^，。假]{{0,4}}(?:[跟和给找问]我|[讲说提]过|打过?招呼)")
 """That day is not the one of the leave."""
@@ -79,6 +80,8 @@ def verdicts(said: Said, asked_for_leave: Collection[str]) -> list[Reading]:
         names = [name for name in here if name in asked_for_leave] or names
         day = part.day(Tense.FUTURE) if re.search(DAY, clause) and not part.has(WAS_TOLD_THEN) else day
         event = Event(code) if (code := part.event_code()) else event
+        if found and here and _AND_HIS.fullmatch(clause):
+            found += [Reading(found[-1].intent, {"name": name, "what": "leave"}) for name in names]
         says_no = _NO.search(part.words) is not None
         says_yes = _YES.search(part.words) or _HE_MAY.fullmatch(clause)
         if mood(clause)[0] is not Mood.STATEMENT or not (says_no or says_yes):

@@ -8,6 +8,7 @@ from bot.language.marking.days import DaySpan, Tense
 from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
+from bot.language.slots.leave_days import RANGE
 
 _TOPICS = (
     "签到", "请假", "补登", "补学", "补课", "补签", "撤销", "更正", "登记", "导出", "申报", "整改", "延期", "验收", "提醒", "学习", "党费",
@@ -47,18 +48,26 @@ _BEFORE_THE_LAST = phrase(f"{DAY}[和跟、]?(?={DAY})|{PERIOD}[和跟、到]?(?
 _HOW_OFTEN = phrase(f"{LENGTH}(?=[能就要]?(?:[响催发弹]|{NUMBER}|好?几))")
 """一天五六条"""
 _OF_REMINDERS = phrase("提醒|打扰|静音|消息|通知|[催吵烦发弹推关停]|[恢复开]吧|清[静净]")
+_NOR_THEN = phrase(f"(?:{DAY}|{PERIOD})(?:[也就都]?(?:别|不[要用])|也是|也?一样)[了吧啊]?")
+"""今天别提醒了，明天也别"""
 
 
 def _where_it_is_asked(said: Said) -> Said:
     """别再提醒了，一天三条，我妈十七号住的院: why he wants quiet has its own days."""
     clauses = re.split("[，。；！ ]", said.text)
-    own = [one for one in clauses if _OF_REMINDERS.search(one)]
+    own = [one for one in clauses if _OF_REMINDERS.search(one) or _NOR_THEN.fullmatch(one)]
+    if own[1:] and _NOR_THEN.match(own[-1]):
+        return said.part(own[-1])
     if any(re.search(f"{DAY}|{PERIOD}|{LENGTH}", one) for one in own):
         return said.part("，".join(own))
     return said
 
 
 def _until(said: Said) -> object:
+    stretch = RANGE.search(said.text)
+    first = stretch and said.marks.value(stretch[1]).on(said.today, Tense.FUTURE, said.calendar)
+    if stretch and first and first > said.today and said.marks.value(stretch[1]).week:
+        return said.marks.value(stretch[2]).not_before(first, said.today, said.calendar)
     found = _UNTIL_END.search(said.text)
     if found is not None:
         return said.resolve(said.marks.value(found[1]), Tense.FUTURE)

@@ -10,7 +10,7 @@ from bot.language.intents import Asked, Choice, Intent, Reading
 from bot.language.marking import away
 from bot.language.marking.days import Tense, nearest_weekday
 from bot.language.marking.events import EventSaid
-from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, PERIOD
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.said import FRIDAY, Said, reading
 from bot.language.marking.turns import TAKES_BACK
 from bot.language.phrase import phrase
@@ -32,10 +32,17 @@ UNTIL_WHEN = "请问请到哪一天？还定不下来的，先说个大概。"
 _SEPARATE_DAYS = phrase(
     rf"{DAY}(?:(?:{PART})?(?:和|跟|与|、|及|还有|，| (?={DAY}的?{EVENT}?都)){DAY}(?![才就]?(?:归队|返岗|上班|复工|回来)))+"
 )
+_AND_ONE_DAY_MORE = phrase(
+    f"(?P<stretch>{DAY}[到至]{DAY})(?:[和、]|以及|还有|(?P<asks>请个?假)，)(?P<day>{DAY}(?:[到至]{DAY})?)(?(asks)[再也]请(?:{LENGTH}|个?假)?(?=$|[，。])|(?![到至]))"
+)
+"""周一到周三和周五"""
 
 
 def each_day(said: Said) -> list[Said]:
     """周二和周四: one part of the message for each day, the same words otherwise. Days in a row are one stretch."""
+    if more := _AND_ONE_DAY_MORE.search(said.text):
+        one, other = more["stretch"], more["day"]
+        return [said.part(said.text.replace(more[0], each + (more["asks"] or ""))) for each in (one, other)]
     found = _SEPARATE_DAYS.search(said.text)
     if found is None:
         return [said]
@@ -51,7 +58,9 @@ _SEVERAL_PEOPLE = phrase(
     rf"(?:我|本人|{NAME})(?:同志)?(?:[、，和跟与及]*{NAME}(?:同志)?)+(?:[、，和跟与及]+我)?|{NAME}[、，和跟与及]+我"
     rf"|{NAME}(?:[ ]{NAME})+"
 )
-_WITH_ME = phrase(f"^({NAME})((?:{DAY}|{PART})+)(?=[跟和]我.*[我俺咱](?:们|{NUMBER})+个?人?都请个?假)")
+_WITH_ME = phrase(
+    f"^({NAME})((?:{DAY}|{PART})+)(?=[跟和]我.*[我俺咱](?:们|{NUMBER})+个?人?{EVENT}?都(?:请个?假|[去来]不了))"
+)
 """孙涛明天跟我出车，我俩都请假"""
 _CHANGED_PLACES = phrase("(?:对调|[换调]了?个?值?班)(?!.*(?:[都俩]|一[起并块]|[两二]个?人))")
 """我和孙涛换了值班: then he is the one who is free."""
@@ -71,7 +80,7 @@ def each_person(said: Said) -> list[Said]:
 _CLAUSE_OF_ONE = phrase(f"[，；。 ](我(?![们俩])|[他她](?![们俩])|{NAME})[^，；。 ]*")
 
 
-_BOTH_OF_US = phrase(f"(?<=[，；。 ])我们?{NUMBER}个?人?|[我俺咱]们?{NUMBER}个?人?(?=都)")
+_BOTH_OF_US = phrase(f"(?<=[，；。 ])我们?{NUMBER}个?人?|[我俺咱]们?{NUMBER}个?人?(?={EVENT}?都)")
 
 
 def _of_him(said: Said, who: str, people: list[str], behind: str) -> str:
@@ -165,7 +174,7 @@ def _by_clause(said: Said, events: Sequence[re.Match[str]]) -> list[Said]:
 _WILL_COME = phrase(
     f"(?:^|(?<=[，。； ]))[^，。； 不没假]*(?:{DAY}|{EVENT}|(?<![开庭])会)[^，。； 不没假]{{0,3}}(?:(?:照常|正常|能|可以|会|我)(?:来|去|到|参加)|没问题)的?(?:[，。； ]|$)"
     f"|(?<=[，。； ]){EVENT}我?能赶得?(?:上|回来?)。?$"
-    f"|^{DAY}的?我?(?:到|来|参加)了[，。； ](?={DAY}|{PERIOD})"
+    f"|^{DAY}的?{EVENT}?我?(?:到|来|去|参加)了[，。； ](?={DAY}|{PERIOD})"
 )
 """这周的学习我照常来，下周的请假"""
 
@@ -203,7 +212,9 @@ def without_what_he_does_elsewhere(said: Said) -> Said:
     return said.part(said.text.replace(found[1], said.marks.plain(found[1]))) if found and is_why else said
 
 
-_THEN_TOO = phrase(f"^([^，。]*({EVENT})我?请个?假[^。]*，)({DAY}|{PERIOD})的?(?:也是|也?一样)。?$")
+_THEN_TOO = phrase(
+    f"^([^，。]*({EVENT})我?请个?假[^。]*，)({DAY}(?:[、和]{DAY})*|{PERIOD})的?(?:也是|也?一样|同上)。?$"
+)
 """明天学习请假，下周也是"""
 
 

@@ -160,7 +160,7 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
             return {}  # 下周请两天假: which two is asked
         first = said.today if said.has(SO_MANY_MORE) else said.day(tense) or _first_of_so_many(said, tense)
         return {"from": first, "to": length.last_day(first, said.calendar)}
-    day = _where_it_is_asked(said).session_day(said.event(), tense)
+    day = _where_it_is_asked(_without_since_when(said, tense)).session_day(said.event(), tense)
     if day is None and said.first(DAY) is None and said.event() is not None and _names_the_hour(said):
         day = said.today  # 我下午要开庭，学习请个假
     if day == said.today and tense is Tense.FUTURE and _is_of_the_next_friday(said):
@@ -268,7 +268,7 @@ _ALL_UNTIL = phrase(
 _UNTIL_ROUGHLY = phrase(f"^[^假]*{DAY}[^，。]{{0,4}}到(?:春节|过年|[年节]后|{PERIOD}的?[上中下]旬)")
 _HAS_BEGUN = phrase(f"{DAY}(?:就[^，。要]{{1,6}}了|(?:[住入]院|开始)的)")
 _OF_A_LATER_MONTH = phrase(f"{PERIOD}|元旦|春节|过年|[年节]后")
-_ALL_BUT = phrase(f"除了?{DAY}")
+_ALL_BUT = phrase(f"除了?{DAY}|{DAY}除外")
 _ONLY_THEN = phrase(f"(?:{PERIOD}|{LENGTH})[，]?我?(?:只|就)请?({DAY})")
 
 
@@ -302,6 +302,19 @@ def _only_that_day(said: Said) -> dict[str, date | None] | None:
     """这两周只请明天的假"""
     found = _ONLY_THEN.search(said.text)
     return {"date": said.resolve(said.marks.value(found[1]), Tense.FUTURE)} if found else None
+
+
+_SINCE_WHEN = phrase(
+    f"({PERIOD})[^，。假]*(?:病|烧|感|摔|伤|手术|住院|住的院)[^，。假]*[，。](?![^，。]*(?:那|当时))"
+)
+
+
+def _without_since_when(said: Said, tense: Tense) -> Said:
+    """上周感冒了还没好，周五学习请假: the week that is over is that of the illness."""
+    since = _SINCE_WHEN.search(said.text) if tense is Tense.FUTURE else None
+    is_over = since and (said.marks.value(since[1]).shift or 0) < 0 and said.first(DAY) is None
+    is_asked_later = since and re.search(EVENT, said.text[since.end() :])
+    return said.part(said.text.replace(since[1], "")) if since and is_over and is_asked_later else said
 
 
 def _where_it_is_asked(said: Said) -> Said:

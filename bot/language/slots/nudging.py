@@ -125,7 +125,7 @@ def notice(said: Said) -> list[Reading]:
     ]
 
 
-_ONLY_RECEIVES = phrase(f"((?:通知|告诉|提醒|催)一?下?[他她]们[^，。]*[交发报送][给到]){NAME}")
+_ONLY_RECEIVES = phrase(f"((?:通知|告诉|提醒|催)一?下?[他她]们[^，。]*[交发报送][给到]|前[交发报]给?){NAME}")
 """通知他们把心得发给李娜: it is not she who is told."""
 _SPARED = phrase(
     f"^{NAME}(?:让|叫|要求|要我|说)[我你咱]?们?[再去]?(?=催|提醒)"

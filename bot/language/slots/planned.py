@@ -4,10 +4,12 @@ import re
 
 from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading
+from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, NAME, PART, TIME
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots import leave, reports, study
+from bot.language.slots.apart import each
 from bot.language.slots.topics import take_topic
 
 _STUDIED_THERE = phrase("主要是?学习[^，。 ]{2}|[，。 ]学习(?:党章|党规|条例|《|.{0,12}精神)")
@@ -46,6 +48,16 @@ def without_other_hours(said: Said) -> Said:
     return said.part(_NOT_ITS_BEGINNING.sub("", said.text)) if is_behind_it else said
 
 
+_DAYS_LISTED = phrase(f"^{DAY}(?:[和跟、]{DAY})+(?![^，。]*(?:选|或|之间|两天的))[^{DAY[1:-1]}]*$")
+
+
+def _on_each_day(said: Said) -> list[Said]:
+    """下周二和周四下午三点开支委会: two meetings."""
+    is_of_one_kind = len(re.findall(EVENT, said.text)) == 1 and len(re.findall(TIME, said.text)) < 2
+    days = {said.part(one).glance(Tense.FUTURE) for one in re.findall(DAY, said.text)}
+    return each(said, DAY) if is_of_one_kind and len(days) > 1 and said.has(_DAYS_LISTED) else []
+
+
 def plans(said: Said) -> list[Reading]:
     """What follows on the same day is in the same room, unless another is named."""
     if len(re.findall(EVENT, said.text)) > 2:
@@ -54,7 +66,7 @@ def plans(said: Said) -> list[Reading]:
         *_, main = planned = plans(said.part(said.text.replace(beside[0], "")))
         shared = {name: value for name, value in main.slots.items() if name in ("date", "time", "place")}
         return [*planned, reading(Intent.PLAN_MEETING, event=said.part(beside[0]).event_code(), **shared)]
-    first, *others = map(reports.plan, _each_meeting(said))
+    first, *others = map(reports.plan, _on_each_day(said) or _each_meeting(said))
     if others and first.slots.get("event") == Event.FRIDAY_STUDY and said.has(_WHEN_IT_IS_OVER):
         day = {"date": first.slots["date"]} if "date" in first.slots else {}
         return [Reading(one.intent, {**day, **one.slots}) for one in others]

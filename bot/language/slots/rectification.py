@@ -81,6 +81,9 @@ _ALL = phrase("全部|所有|都|一起|一并|全[批准同]")
 
 
 _WHOSE = phrase(f"{NAME}(?=的?(?:请?假|补学)|的[准批]了，)")
+_OF_TWO_KINDS = phrase(f"({NAME}的请?假)[和、跟与]({NAME}的补学)")
+_HIS_REQUEST = phrase(f"(?:{NAME}|[他她])的(请?假|补学)(?=[，。]?(?:$|不?(?:批|准|同意)|驳回))")
+"""What is decided stands with the verdict, and the last such counts: 刚批了个延长审限的，李婧的请假不批."""
 _HIS_DAY = phrase(f"^{NAME}(?:{DAY}|{ITEM})")
 """孙涛25号那个: a problem is not called by a person and a number."""
 _OF_MORE_TIME = phrase("^[^假]*延[^假]*$")
@@ -98,8 +101,12 @@ _OF_SOMEBODY = phrase(
 
 def decision(said: Said, intent: Intent) -> list[Reading]:
     """Whose request, and for what: a name alone is for leave, a number alone for more time."""
+    if both := _OF_TWO_KINDS.search(said.text):
+        each = (said.part(said.text.replace(both[0], one)) for one in both.groups())
+        return [found for one in each for found in decision(one, intent)]
     told = said if _WHY_MORE_TIME.search(said.words) else said.up_to(_OF_LEAVE)
     of_it = _ON_CONDITION.sub("", told.words)  # 假同意了，回来补学: what follows is a condition
+    of_it = "".join(_HIS_REQUEST.findall(said.text)[-1:]) or of_it
     what = next((code for code, words in _WHAT if words.search(of_it)), None)
     if what is None and said.has(_HIS_DAY):
         what, said = "leave", as_days(said)

@@ -55,7 +55,7 @@ _OF_WHAT_IS_TO_COME = phrase("(?<![造作虚])假|请了|保留|能(?:来|去|�
 _LOGGED = phrase(rf"({DAY})(?:{PART})?(?:我)?(?:刚|才|误|错)?(?:登|报|录|填|写|补登|签|记)(?:的|错)")
 
 
-_STAYS = phrase(f"保留(?:{DAY}[、和]?)+|{DAY}(?:的|那[个次天])?(?:照旧|保留|留着|不[变动])")
+_STAYS = phrase(f"保留(?:{DAY}[、和]?)+|{DAY}(?:的假?|那[个次天])?(?:照旧|保留|留着|不[变动])")
 
 
 def without_what_stays(said: Said) -> Said:

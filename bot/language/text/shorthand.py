@@ -8,10 +8,12 @@ from collections.abc import Callable
 
 from bot.language.phrase import phrase
 from bot.language.text.synonyms import FOR_OTHERS
+from bot.language.text.units_spared import each_with_its_unit
 
 _BEGINS, _ENDS = r"(?<![0-9A-Za-z./:-])", r"(?![0-9A-Za-z]|[./:-][0-9])"
 _NO_MEASURE = "(?! ?(?:[个分人名位次条项天倍万元%点时]|小时|学时|支部|组))"
 _NO_PROBLEMS = "(?!号?(?:问题|整改|都?(?:通过|退回|销号|签收)))"
+_AND_MORE_DAYS = "[、到至](?:[0-9]{1,2}、)*(?:下个?月)?[0-9]{1,2}[号日]"
 _MONTH = "(?:1[0-2]|0?[1-9])"
 
 
@@ -27,7 +29,13 @@ def _of_the_clock(found: re.Match[str]) -> str:
 _WAYS: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ...] = (
     (
         phrase(
-            "(?:(?<=[上本这下]月)|(?<=[上这下]个月))([12]?[0-9]|3[01])(?=$|[，。 ]|[和跟找与去的]|开了|[上下]午|自学)"
+            f"(?:(?<=[上本这下]月)|(?<=[上这下]个月))([12]?[0-9]|3[01])(?=$|[，。 ]|[和跟找与去的]|开了|[上下]午|自学|{_AND_MORE_DAYS})"
+        ),
+        r"\1号",
+    ),
+    (
+        phrase(
+            f"{_BEGINS}(?<![第月])([12]?[0-9])(?=、(?:[0-9]{{1,2}}、)*[0-9]{{1,2}}[日号](?:[各都]|每[天晚]|分别)*(?:自学|学了|[上下]午))"
         ),
         r"\1号",
     ),
@@ -59,7 +67,9 @@ _WAYS: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ...] 
     ),
 )
 _TO_SOMEBODY = phrase("(?:发给|[问让催])[^，。：]{2,8}：")
-_MAY_HAVE_ONE = phrase("[0-9][-~— ./；，。A-Za-z]|20[2-4][0-9]|[月A-Ea-e][0-9]")
+_MAY_HAVE_ONE = phrase(
+    "[0-9](?:[-~— ./；，。、和到至A-Za-z]|$|号[到至])|月[一二三十]{1,3}[到至]|20[2-4][0-9]|[月A-Ea-e][0-9]"
+)
 
 
 def written_out(text: str) -> str:
@@ -68,7 +78,7 @@ def written_out(text: str) -> str:
         return text
     for_others = FOR_OTHERS.search(text) or _TO_SOMEBODY.search(text)
     end = for_others.end() if for_others else len(text)
-    own = text[:end]
+    own = each_with_its_unit(text[:end])
     for jotted, in_full in _WAYS:
         own = jotted.sub(in_full, own)
     return own + text[end:]

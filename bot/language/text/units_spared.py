@@ -1,0 +1,38 @@
+"""22和29号; 前天20分钟，昨天40: of several figures only one has its unit. Each gets its own [decision 196]."""
+
+import re
+
+from bot.language.phrase import phrase
+
+_A_DAY = "(?:[12]?[0-9]|3[01])"
+_BEGINS = "(?<![0-9.:/第-])"
+_IS_AWAY = "(?:[这那]?[两三四]天)?[，]?(?:都|均|也|我|的?学习|出差|开庭)*请个?假"
+_DAYS = phrase(f"{_BEGINS}(?P<list>{_A_DAY}[号日]?(?:[、和到至]{_A_DAY}[号日]?)+)(?={_IS_AWAY})")
+_A_STRETCH_OF_A_MONTH = phrase(rf"{_BEGINS}(1[0-2]|[1-9])\.({_A_DAY})[到至]({_A_DAY})(?={_IS_AWAY})")
+_IN_WORDS = phrase(
+    f"(?<=月)([一二三十]?[一二三四五六七八九十]{{1,2}})([到至][一二三四五六七八九十]{{1,3}})(?={_IS_AWAY})"
+)
+_BARE_FIGURE = phrase("(?<![0-9])([0-9]{1,2})(?![0-9号日])")
+_MINUTES = phrase(
+    "(?:(?<=[今昨前]天)|(?<=周[一二三四五六日])|(?<=[0-9][号日]))((?:也?是)?[1-9][0-9]{1,2})(?=$|[，。 ])"
+)
+_MINUTES_EACH = phrase("(?:分别|依次)[^，。0-9]{0,4}(?:[0-9]{2,3}[、和])+(?=[0-9]{2,3}分钟)")
+_TERM_OF_ANOTHER = phrase("(延期?[到至][^，。]{2,7}[，、 ][0-9]{1,2}号)(?=[到至](?:[0-9]{1,2}[月日]|下*周))")
+_MAY_SPARE_ONE = phrase("假|分钟|延")
+
+
+def each_with_its_unit(text: str) -> str:
+    if not _MAY_SPARE_ONE.search(text):
+        return text
+    text = _A_STRETCH_OF_A_MONTH.sub(r"\1月\2号到\3号", _IN_WORDS.sub(r"\1号\2号", text))
+    text = _TERM_OF_ANOTHER.sub(r"\1延期", _DAYS.sub(_as_days, text))
+    if "学" in text and "分钟" in text:
+        text = _MINUTES_EACH.sub(lambda found: re.sub("(?=[、和])", "分钟", found[0]), text)
+        text = _MINUTES.sub(r"\1分钟", text)
+    return text
+
+
+def _as_days(found: re.Match[str]) -> str:
+    """Where something says that they are days."""
+    are_days = re.search("[号日]", found["list"]) or found.string.endswith(("月", "月底"), 0, found.start())
+    return _BARE_FIGURE.sub(r"\1号", found["list"]) if are_days else found[0]
