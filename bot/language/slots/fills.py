@@ -38,6 +38,7 @@ from bot.language.slots.item_matters import belonging, item_matter, names_an_obj
 from bot.language.slots.leave_counted import each_by_its_date
 from bot.language.slots.leave_days import is_one_stretch
 from bot.language.slots.leave_story import without_the_days_of_its_reason
+from bot.language.slots.lengths import without_other_lengths
 from bot.language.slots.no_strays import loses_one_end, loses_what_is_tied
 from bot.language.slots.pauses import with_pauses
 from bot.language.slots.persons import his_own_study
@@ -362,7 +363,9 @@ def prepared(said: Said, intent: Intent) -> Said:
     said = activities.as_a_sentence(said) if intent is Intent.LOG_TALK else said
     said = as_it_came(said) if intent in _TOLD_AT_LENGTH else said
     said = revoking.without_what_stays(said) if intent is Intent.REVOKE else said
-    said = his_own_study(said) if intent in (Intent.LOG_STUDY, Intent.MAKE_UP) else said
+    said = (
+        his_own_study(without_other_lengths(said)) if intent in (Intent.LOG_STUDY, Intent.MAKE_UP) else said
+    )
     said = study.for_the_day_missed(said) if intent is Intent.MAKE_UP else said
     said = with_pauses(said) if intent in _DICTATED else said
     return said if intent in NAMES_ITEMS else as_days(said)

@@ -124,6 +124,19 @@ def of_each_of_them(said: Said) -> int | None:
     return said.marks.value(each[1]).minutes if each else None
 
 
+_IS_NO_PART_OF_IT = phrase(
+    f"(?:加上?(?:之前|以前|原来|前面)的|[叫让劝]我每?[学看读])({LENGTH})|[花用]了?({LENGTH})(?=才?[帮给替]我)"
+)
+
+
+def without_other_lengths(said: Said) -> Said:
+    """老伴叫我看二十分钟就歇; 加上之前的30学时: behind his own length, those are plain words."""
+    own = re.search(LENGTH, said.text)
+    other = _IS_NO_PART_OF_IT.search(said.text, own.end()) if own else None
+    mark = other and (other[1] or other[2])
+    return said.part(said.text.replace(mark, said.marks.plain(mark))) if mark else said
+
+
 _SPENT_OTHERWISE = phrase(
     "开庭|庭审|[值加]了?.?班|[开坐]了?[^，。]{0,2}(?:车|高铁|飞机)|排队|[等堵]了|调解|提讯"
 )

@@ -62,6 +62,8 @@ _UNTIL = phrase(
     f"|至)[了：]?(?:本|这)?({DAY})|({DAY})(?:之?前|以前|再|完成|交|整改|改|能|才能)|(?:到|至)({DAY})"
 )
 _MORE_TIME = phrase(f"(?:[延缓给]|宽限)[^，。]{{0,3}}({LENGTH})")
+_AT_MOST = phrase(f"最[多长]只?(?:能|可以?)延期?{LENGTH}")
+"""What the rule allows, and not what he asks for."""
 _UNTIL_PERIOD = phrase(rf"(?:到|至)({PERIOD})(?:底|末)?")
 _FILLER = phrase(
     "^(?:请|麻烦|烦请|望|恳请|希望|谢谢|感谢|辛苦|多谢|拜托|您好|你好|领导|书记|同志|报告|老师|各位|检查组|大家|批准"
@@ -219,7 +221,7 @@ def new_term(said: Said) -> Values:
     if found is not None:
         mark: Day = said.marks.value(found[1] or found[2] or found[3])
         return {"until": said.resolve(mark, Tense.FUTURE)}
-    asked_for = said.part("".join(_MORE_TIME.findall(said.text))).length()
+    asked_for = said.part("".join(_MORE_TIME.findall(_AT_MOST.sub("", said.text)))).length()
     ahead = said if said.has(_STILL_NEEDED) else said.part(HAS_LASTED.sub("", said.text))
     length = asked_for or next(
         (one for one in ahead.values(LENGTH) if one.days or one.workdays or one.minutes), None

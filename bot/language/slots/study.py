@@ -34,7 +34,7 @@ def make_up(said: Said) -> Reading:
     day = next(
         (
             day
-            for one in (rest, said)
+            for one in ((said,) if said.has(_NAMED_WITH_ITS_DAY) and not rest.first(DAY) else (rest, said))
             if (day := one.part(_without_day_of_doing(one)).session_day(event, Tense.PAST)) is not None
         ),
         None,
@@ -52,6 +52,7 @@ def make_up(said: Said) -> Reading:
     )
 
 
+_NAMED_WITH_ITS_DAY = phrase(f"{DAY}的?{EVENT}")
 _SOME_OF_A_TIME = phrase(f"{PERIOD}[^，。]{{0,8}}[那这的](?:{NUMBER}|几)?[次回]")
 """上个月请假的那两次: which they were is not guessed."""
 
