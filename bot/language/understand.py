@@ -13,7 +13,6 @@ from bot.language.choice.beside_a_card import Settling
 from bot.language.choice.carried_over import (
     all_of_him,
     going_on,
-    in_the_same_week,
     on_each_day,
     with_its_day,
     with_their_branch,
@@ -46,7 +45,7 @@ from bot.language.marking.events import mark_events
 from bot.language.marking.framed import within_their_frames
 from bot.language.marking.headed import with_their_labels
 from bot.language.marking.items import mark_items
-from bot.language.marking.marks import BRANCH, DAY, MarkKind, Marks
+from bot.language.marking.marks import BRANCH, MarkKind, Marks
 from bot.language.marking.mood import Mood, forwarded, speaks_of_somebody
 from bot.language.marking.names import Directory
 from bot.language.marking.numbers import mark_numbers
@@ -58,19 +57,17 @@ from bot.language.plain_forms import in_plain_forms
 from bot.language.plain_forms.headed_lists import with_their_heads_last
 from bot.language.plain_forms.likewise import each_in_full
 from bot.language.pruning.abridging import abridged, for_a_card
-from bot.language.pruning.day_by_day import day_by_day
+from bot.language.pruning.in_the_end import in_the_end
 from bot.language.pruning.letter import its_body, without_formulas
 from bot.language.pruning.row_by_row import row_by_row
 from bot.language.pruning.standing import Read, what_stands
 from bot.language.pruning.struck_through import without_what_is_struck
-from bot.language.pruning.two_meetings import of_one_day_and_room, with_the_next_one
 from bot.language.slots.desk import documents
 from bot.language.slots.fault_sheet import as_a_sheet
 from bot.language.slots.fills import fill
 from bot.language.slots.findings import findings, lists_findings, rates_a_fault
 from bot.language.slots.in_parts import added_up
 from bot.language.slots.materials import cited, link_in, names_material, of_material
-from bot.language.slots.occasions import each_occasion
 from bot.language.slots.revoking import names_what_goes
 from bot.language.slots.telling import with_notice
 from bot.language.text.courtesy import without_courtesy
@@ -256,7 +253,7 @@ class Reader:
         as_said = self._as_said(whole, plain)
         if not is_part and (rows := row_by_row(whole, as_said, again)):
             return rows
-        found = (what_stands if is_part else _in_the_end)(whole, as_said, again)
+        found = (what_stands if is_part else in_the_end)(whole, as_said, again)
         if is_part or is_abridged:
             return found
         found = self._abridge(
@@ -382,16 +379,6 @@ class Reader:
             marks.plain(text),
         )
         return in_plain_forms(said)
-
-
-def _in_the_end(whole: Said, as_said: Understanding, read: Read) -> Understanding:
-    """Without what does not stand; and day by day, where it tells of several."""
-    found = as_a_sheet(whole, each_occasion(whole, as_said) or what_stands(whole, as_said, read))
-    if whole.first(DAY) is None:
-        return found
-    several = day_by_day(whole, found, read) or with_the_next_one(whole, found, read)
-    found = several or of_one_day_and_room(whole, found) or found
-    return replace(found, readings=in_the_same_week(whole, found.readings))
 
 
 def weigher(whole: Said) -> Weigh:

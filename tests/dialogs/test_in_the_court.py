@@ -85,3 +85,11 @@ def test_meetings_that_were_looked_up_are_found_as_they_stand_now() -> None:
         assert places() == []
 
     in_a_court(run)
+
+
+def test_who_bids_us_do_nothing_yet_gets_no_card() -> None:
+    def run(work: Work) -> None:
+        words = "司马俊同志口头反映旧电视机其实报修过。若情况属实，4号问题能否撤销？请先不要操作。"
+        assert Court(work).answers("赵明远", [words]) == ["好的，没有办，还是原来那样。"]
+
+    in_a_court(run)

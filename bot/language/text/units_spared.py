@@ -6,7 +6,9 @@ from bot.language.phrase import phrase
 
 _A_DAY = "(?:[12]?[0-9]|3[01])"
 _BEGINS = "(?<![0-9.:/第-])"
-_IS_AWAY = "(?:[这那]?[两三四]天)?[，]?(?:都|均|也|我|的?学习|出差|开庭)*请个?假"
+_IS_AWAY = (
+    "(?:[这那]?[两三四]天)?[，]?(?:都|均|也|我|的?学习|出差|开庭)*请个?假(?![0-9一两二三]+(?:人|$|[，。 ]))"
+)
 _DAYS = phrase(f"{_BEGINS}(?P<list>{_A_DAY}[号日]?(?:[、和到至]{_A_DAY}[号日]?)+)(?={_IS_AWAY})")
 _A_STRETCH_OF_A_MONTH = phrase(rf"{_BEGINS}(1[0-2]|[1-9])\.({_A_DAY})[到至]({_A_DAY})(?={_IS_AWAY})")
 _IN_WORDS = phrase(
@@ -28,7 +30,8 @@ def each_with_its_unit(text: str) -> str:
     text = _TERM_OF_ANOTHER.sub(r"\1延期", _DAYS.sub(_as_days, text))
     if "学" in text and "分钟" in text:
         text = _MINUTES_EACH.sub(lambda found: re.sub("(?=[、和])", "分钟", found[0]), text)
-        text = _MINUTES.sub(r"\1分钟", text)
+        first, unit, rest = text.partition("分钟")
+        text = first + unit + _MINUTES.sub(r"\1分钟", rest)
     return text
 
 
