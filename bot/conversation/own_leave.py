@@ -35,9 +35,8 @@ def needless(message: Message, understanding: Understanding, said: Said, work: W
     if not unclear or not can_come_after_all(said) or _is_of_others(understanding, said):
         return None
     named = day_he_comes(said) or said.glance(Tense.FUTURE)
-    first = understanding.readings[0]
-    if first.intent is Intent.LEAVE and _is_of_another_day(first, said):
-        return None
+    if understanding.readings[0].intent is Intent.LEAVE and said.says(DeedCue.CANNOT_COME_IN_THE_END):
+        return None  # 25号能到，明天到不了
     standing = leave.standing(
         work, message.sender, message.today, max(named or message.today, message.today + SOON)
     )
@@ -56,11 +55,6 @@ def needless(message: Message, understanding: Understanding, said: Said, work: W
     one = (of_it or meant)[0]
     on = named if named is not None and one.start <= named <= one.end else one.start
     return Understanding((Reading(Intent.OTHER, {"kind": kind, "date": on.isoformat()}),))
-
-
-def _is_of_another_day(asked: Reading, said: Said) -> bool:
-    """25号能到，明天到不了"""
-    return "date" in asked.slots and said.says(DeedCue.ONE_DAY_BUT_NOT_ANOTHER)
 
 
 def _is_of_others(alone: Understanding, said: Said) -> bool:

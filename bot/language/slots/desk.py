@@ -8,7 +8,6 @@ from bot.language.marking.days import DaySpan, Tense
 from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
-from bot.language.slots.leave_days import RANGE
 
 _TOPICS = (
     "签到", "请假", "补登", "补学", "补课", "补签", "撤销", "更正", "登记", "导出", "申报", "整改", "延期", "验收", "提醒", "学习", "党费",
@@ -64,10 +63,6 @@ def _where_it_is_asked(said: Said) -> Said:
 
 
 def _until(said: Said) -> object:
-    stretch = RANGE.search(said.text)
-    first = stretch and said.marks.value(stretch[1]).on(said.today, Tense.FUTURE, said.calendar)
-    if stretch and first and first > said.today and said.marks.value(stretch[1]).week:
-        return said.marks.value(stretch[2]).not_before(first, said.today, said.calendar)
     found = _UNTIL_END.search(said.text)
     if found is not None:
         return said.resolve(said.marks.value(found[1]), Tense.FUTURE)
