@@ -166,10 +166,14 @@ _NOT_AN_ORDER = {
 
 def _is_against_it(said: Said, deed: Intent) -> bool:
     """The card's own verb, denied or on a condition; or a yes with a but."""
+    if deed is Intent.PLAN_MEETING and said.has(_MOVES_IT):
+        return True
     words = _AS_IT_MUST.sub("", said.text)
     return bool(_BUT.search(words) or _NOT_AN_ORDER.get(deed, _NOT_AN_ORDER[None]).search(words))
 
 
+_MOVES_IT = phrase("^(?:那|就|还是|先)*[挪推改换调延][到至][^，。 ]+。?$")
+"""推到下回吧: wherever that is, it is not what the card announces."""
 _AS_IT_MUST = phrase("该?(.{1,3})就\\1")
 """取消就取消"""
 
