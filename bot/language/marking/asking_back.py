@@ -17,6 +17,8 @@ def which_person(said: NameSaid) -> str:
 
 
 def no_such_day(said: Day) -> str:
+    if said.day is None:
+        return "没算出是哪一天，请直接说几月几号。"
     month = f"{said.month}月" if said.month else ""
     return f"没有{month}{said.day}日这一天，请再说一下日期。"
 

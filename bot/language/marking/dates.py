@@ -7,6 +7,7 @@ from typing import Any
 
 from bot.language.marking import times
 from bot.language.marking.days import LAST, WEEKDAYS, Counted, Day, DaySpan
+from bot.language.marking.feast_days import mark_feast_days
 from bot.language.marking.marks import DAY, EVENT, NAME, PART, PERIOD, MarkKind, Marks
 from bot.language.marking.numbers import small
 from bot.language.marking.same_week import in_their_week
@@ -31,25 +32,13 @@ _RELATIVE = {
 WEEK_SHIFTS = {"上上": -2, "上": -1, "这": 0, "本": 0, "当": 0, "下": 1, "下下": 2}
 MONTH_SHIFTS = {"上上": -2, "上": -1, "这": 0, "本": 0, "当": 0, "下": 1, "": 0}
 _YEARS = {"前年": -2, "去年": -1, "今年": 0, "本年": 0, "明年": 1}
-FESTIVALS = {
-    "七一": (7, 1),
-    "建党节": (7, 1),
-    "五四": (5, 4),
-    "八一": (8, 1),
-    "元旦": (1, 1),
-    "国庆": (10, 1),
-    "五一": (5, 1),
-    "宪法日": (12, 4),
-    "圣诞": (12, 25),
-    "双十一": (11, 11),
-}
 _OF_A_NUMBER = (
     r"\d(?!\d?[:点时]|(?<=\D\d)[\d.]{0,2}个?(?:小时|分钟)|(?<=\D\d)\d?[号日])|(?<=礼拜[二三])十.?号|(?<=\d)号"
 )
 """Behind what would be a weekday: not 周五25号, which names its day twice."""
 
 _DATES = phrase(
-    rf"""(?=[0-9〇一二两三四五六七八九十廿卅俩仨半今明昨后前大上下本这当周星礼月年季去清早中凌傍晚夜国元建午正全宪圣双]|学时)(?:
+    rf"""(?=[0-9〇一二两三四五六七八九十廿卅俩仨半今明昨后前大上下本这当周星礼月年季去清早中凌傍晚夜午正全]|学时)(?:
     (?P<iso>(?P<iso_y>20\d\d)[-/.](?P<iso_m>\d{{1,2}})[-/.](?P<iso_d>\d{{1,2}})[日号]?)
   | (?P<compact>(?<!\d)20\d\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])(?!\d))
   | (?P<date>(?:{_YEAR.format("dy")})?(?P<dm>{_N})月份?(?:的)?(?P<dd>{_N})(?:[日号]|(?![\d个人名次条月]|会一课|支部|组|(?<=一)[共直起般定]|(?<=一月一)[学主])))
@@ -71,7 +60,6 @@ _DATES = phrase(
   | (?P<length>{times.LENGTH})
   | (?P<year>{_YEAR.format("yy")}度?(?:全年)?|(?P<this_year>本年度|全年|今年度|年内))
   | (?P<monthday>(?<![第\d编〕])(?!(?<=[路街巷])\d+号(?:开|做|志愿|集合|[，。]|$))(?!(?<=[路街巷])\d+号(?:送达|执行|保全|调[查解]|勘|查封|取证))(?P<bn>{_N})(?:号|日)(?!内|之内|以内|楼|安检|[门口窗岗车机厅案令线桌位]|院(?![里长领党])|文(?!明)|(?<=一日)[捐游]|(?:检察|司法)建议|指导性?案例|会议室|调解室|法庭|审判庭|{_ITEM_AHEAD}))
-  | (?P<festival>(?:(?:宪法日|圣诞节?|双十一)(?=那天|当天)|七一|建党节|五四|八一|元旦|国庆|五一)(?:节|青年节)?(?:当天|那[天日]|那个(?=周五|星期五)|这天|(?=[上下]|中午|早|晚(?!会)|前[一几]天|的{EVENT}))|(?<=[延缓给假号日醒停][到至])(?:元旦|国庆|五一)(?![节以之前后过假])|元旦(?=[到至][0-9一十])|(?<![^，。\ 我])元旦(?=参加了|组织了|自学了|做了|提醒我|[和跟]{NAME}))
   | (?P<part>凌晨|清早|清晨|早上|早晨|上午|中午|午后|下午|傍晚|晚上|夜里|[早晚](?=\d|上))
     )""",
     re.VERBOSE,
@@ -93,7 +81,7 @@ def mark_dates(text: str, marks: Marks) -> str:
         kind, value = _MAKERS[_which(found)](found)
         return found[0] if value is None else marks.put(kind, value, found[0])
 
-    marked = _DATES.sub(marked_as, times.with_both_hours(text))
+    marked = _DATES.sub(marked_as, times.with_both_hours(mark_feast_days(text, marks)))
     if not marks.has(MarkKind.DAY):
         return marked
     marked = _TWO_DAYS.sub(lambda found: _merge(found, marks), marked)
@@ -218,7 +206,7 @@ def _day(**said: int | None) -> tuple[MarkKind, Day | None]:
     month, day = said.get("month"), said.get("day")
     plausible = (month is None or 1 <= month <= 12) and (day is None or 0 <= day <= 31)
     return MarkKind.DAY, Day(
-        then=None, holiday="", near=None, said_on=None, worked_out=False, **said
+        then=None, holiday=None, near=None, said_on=None, worked_out=False, **said
     ) if plausible else None
 
 
@@ -272,11 +260,6 @@ def _time(found: re.Match[str]) -> tuple[MarkKind, times.Time | None]:
     return MarkKind.TIME, times.time(found, before if before in ("晚", "早") else "")
 
 
-def _festival(found: re.Match[str]) -> tuple[MarkKind, Day | None]:
-    month, day = next(when for name, when in FESTIVALS.items() if found["festival"].startswith(name))
-    return _day(month=month, day=day)
-
-
 _MAKERS: dict[str, Callable[[re.Match[str]], tuple[MarkKind, Any]]] = {
     "iso": lambda f: _day(year=int(f["iso_y"]), month=int(f["iso_m"]), day=int(f["iso_d"]) or 99),
     "compact": lambda f: _day(
@@ -301,6 +284,5 @@ _MAKERS: dict[str, Callable[[re.Match[str]], tuple[MarkKind, Any]]] = {
     "length": lambda f: _made(MarkKind.LENGTH, times.length(f)),
     "year": _whole_year,
     "monthday": lambda f: _day(day=small(f["bn"]) or 99),
-    "festival": _festival,
     "part": lambda f: _made(MarkKind.PART, f["part"]),
 }

@@ -9,7 +9,7 @@ from functools import lru_cache
 from itertools import islice
 
 from bot.domain.calendar import WorkCalendar
-from bot.language.marking.holidays import first_day
+from bot.language.marking.feasts import Feast
 
 WEEKDAYS = "一二三四五六日"
 LAST = 0
@@ -69,7 +69,7 @@ class Day:
     day: int | None = None
     checked: int | None = None
     workdays: int | None = None
-    holiday: str = ""  # the first day of the nearest such
+    holiday: Feast | None = None  # the nearest such
     then: Counted | None = None
     near: "Day | DaySpan | None" = field(default=None, compare=False)
     """What was named before a bare day, and may tell its month or week."""
@@ -139,7 +139,7 @@ class Day:
         if self.shift is not None:
             return today + timedelta(days=self.shift)
         if self.holiday:
-            days = (first_day(self.holiday, today.year + later, calendar) for later in (-1, 0, 1))
+            days = (self.holiday.in_year(today.year + later, calendar) for later in (-1, 0, 1))
             first, last = _AROUND_A_HOLIDAY[tense]
             return next((one for one in days if one and first <= (one - today).days <= last), None)
         if self.workdays is not None:

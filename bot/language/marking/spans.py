@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from bot.domain.calendar import WorkCalendar
-from bot.language.marking.dates import FESTIVALS
 from bot.language.marking.days import Day, DaySpan, Tense, monday, shifted_month
+from bot.language.marking.feasts import FIXED
 from bot.language.marking.marks import DAY, NUMBER, PERIOD, Marks
 from bot.language.marking.numbers import small
 from bot.language.phrase import phrase
@@ -22,7 +22,7 @@ _ROLLING = phrase(
     f"(?:(?P<back>最近|近|过去)的?|(?P<ahead>未来|接下来|今后|往后)的?|(?P<of_the_year>今?年的?前|头)|(?<![提以之目周日号月底])(?P<before>前)|(?P<around>这)(?!一))"
     f"(?P<many>{_HOW_MANY})个?(?P<unit>月|季度|周(?![一二三四五六日])|星期|礼拜|天|年)"
 )
-_BEGINS = {**FESTIVALS, "年初": (1, 1), "开年": (1, 1), "入夏": (6, 1), "入秋": (9, 1), "入冬": (11, 1)}
+_BEGINS = {**FIXED, "年初": (1, 1), "开年": (1, 1), "入夏": (6, 1), "入秋": (9, 1), "入冬": (11, 1)}
 _BOUND = f"(?P<bound>{DAY}|{PERIOD}|(?:{'|'.join(_BEGINS)})节?)"
 _SINCE = phrase(f"{_BOUND}(?:[以之]后|以来|至今|到现在|到今天|(?<=[节庆旦一])后)")
 _UNTIL = phrase(f"(?:截[至止]到?|(?:年初|开年)到){_BOUND}")

@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from functools import partial
 
 from bot.language.marking.days import Counted, Day, Tense
-from bot.language.marking.holidays import HOLIDAY
+from bot.language.marking.feasts import HOLIDAY, Feast
 from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -96,7 +96,7 @@ def _so_much_later(said: Said, found: re.Match[str], days: int) -> Ending:
 
 def at_work_again(said: Said, found: re.Match[str]) -> date | None:
     """The first working day AFTER_A_HOLIDAY."""
-    day = Day(holiday=found["over"] or found["after"], then=Counted(1, working=True))
+    day = Day(holiday=Feast(found["over"] or found["after"]), then=Counted(1, working=True))
     return day.on(said.today, Tense.FUTURE, said.calendar)
 
 

@@ -2,7 +2,7 @@
 
 from datetime import date, timedelta
 
-from bot.language.marking.holidays import HOLIDAY, first_day
+from bot.language.marking.feasts import HOLIDAY, Feast, Of
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -14,5 +14,6 @@ def eve(said: Said, words: str) -> date | None:
     found = _EVE.search(words)
     if found is None:
         return None
-    days = (first_day(found[1], said.today.year + later, said.calendar) for later in (0, 1))
+    feast = Feast(found[1], Of.FIRST_FREE)
+    days = (feast.in_year(said.today.year + later, said.calendar) for later in (0, 1))
     return next((one - timedelta(days=1) for one in days if one and one > said.today), None)

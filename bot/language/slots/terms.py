@@ -6,7 +6,7 @@ from math import ceil
 
 from bot.language.intents import Values
 from bot.language.marking.days import DaySpan, Tense
-from bot.language.marking.holidays import HOLIDAY
+from bot.language.marking.feasts import HOLIDAY
 from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART, PERIOD
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.marking.problem_cues import ProblemCue
