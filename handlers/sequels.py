@@ -12,6 +12,7 @@ from bot.domain import permissions
 from bot.domain.activity import Activity, Leave, Talk, due_people
 from bot.language.context import replies
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.language.weighed.sequels import WROTE, Before, Sequel
 from bot.store.work import Work
 
@@ -108,7 +109,10 @@ def _let_be(message: Message, work: Work) -> Reply:
     if (
         last is not None
         and last.before in WROTE
-        and message.particulars.names(*(one.name for one in message.roster.named_in(last.shown)))
+        and (
+            message.says(Cue.NOT_TO_BE_KEPT)
+            or message.particulars.names(*(one.name for one in message.roster.named_in(last.shown)))
+        )
     ):
         return _unchanged(message, work)  # 于到不用了: a bare 好的 would pass for its undoing
     return Reply(

@@ -35,7 +35,7 @@ def beside_what_waits(
         return own_matter(message, understanding, work)
     if pending is not None and (changed := one_change(message, pending)) is not None:
         return what_comes_of_it(message, understanding, pending, changed, work)
-    instead = afresh(message, message.reader) if pending is not None else None
+    instead = afresh(message, message.reader, pending) if pending is not None else None
     if instead is None and pending is not None and pending.shown and message.tap is None:
         instead = said_anew.in_its_stead(message, waiting.waits(pending))
     if pending is not None and instead is not None:

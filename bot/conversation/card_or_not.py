@@ -51,6 +51,7 @@ from bot.language.slots.inspection import INSPECTORS, time_of_it, who_inspects
 from bot.language.slots.nudging import WORDS, post_named
 from bot.language.text.normalise import clean
 from bot.language.understand import Reader
+from bot.store.pendings import Pending
 from bot.store.work import Work
 
 
@@ -262,7 +263,7 @@ def _decides_anew(message: Message, said: Said, waits: Waiting) -> bool:
     return (is_whole and card in decides) or beside_words
 
 
-def afresh(message: Message, reader: Reader) -> tuple[Message, Understanding] | None:
+def afresh(message: Message, reader: Reader, card: Pending) -> tuple[Message, Understanding] | None:
     """取消。2号改好了: what is said behind the no, where it is a matter of its own."""
     rest = after_a_no(message.text)
     found = reader.closely(rest, message.sender, message.at) if rest else None
@@ -272,6 +273,7 @@ def afresh(message: Message, reader: Reader) -> tuple[Message, Understanding] | 
         Intent.OTHER,
         Intent.CANCEL,
         *(() if message.says(Cue.TAKES_BACK) else (Intent.AMEND,)),
+        *((Intent.MUTE,) if card.readings[0]["slots"].get("what") == "remind_me" else ()),
     )
     if found is None or first is None or first.intent in of_the_card:
         return None

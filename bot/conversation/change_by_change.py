@@ -65,11 +65,10 @@ class ChangeByChange:
 
     def _changes(self) -> Changes | None:
         message, card = self.message, self.card
-        if not card.shown or card.readings[1:] or message.tap or message.at - card.asked_at > waiting.JUST:
+        if not may_be_changed(message, card):
             return None
         changes = changes_in(message.reader.marked(message.text, message.sender, message.at), self._matter)
-        last = shown_last(message, self.work) if changes else ""
-        return changes if proposes(last) or f"“{card.shown}”" in last else None
+        return changes if changes and is_before_him(message, card, self.work) else None
 
     def _one_by_one(self, changes: Changes) -> tuple[Values, bool]:
         """The facts after them, and whether every word went into these."""
@@ -114,6 +113,18 @@ class ChangeByChange:
         kept = {name: one for name, one in self._matter.slots.items() if name in _NO_FACTS}
         now = shown_first(Reading(self._matter.intent, {**kept, **facts}))
         return together(replace(self.message, answers=True), [now], self.work)
+
+
+def may_be_changed(message: Message, card: Pending) -> bool:
+    """It is of one matter, was shown just now, and he has typed something."""
+    is_fresh = message.at - card.asked_at <= waiting.JUST
+    return bool(card.shown) and not card.readings[1:] and not message.tap and is_fresh
+
+
+def is_before_him(message: Message, card: Pending, work: Work) -> bool:
+    """The last answer was the card, or a word that it still waits."""
+    last = shown_last(message, work)
+    return proposes(last) or f"“{card.shown}”" in last
 
 
 def _facts(slots: Slots) -> Values:

@@ -188,7 +188,8 @@ def to_be_closed(message: Message, alone: Understanding, said: Said, work: Work)
 def no_day(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """Read once more, where the number of an open problem was taken for a day."""
     numbers = pointing.may_be_problems(said.words)
-    if len(numbers) > 1 and [one.intent for one in alone.readings] == [Intent.QUERY_ITEMS]:
+    are_several = numbers[1:] or numbered(said)[1:]
+    if are_several and [one.intent for one in alone.readings] == [Intent.QUERY_ITEMS]:
         return _each_of_them(message, said, work) if "item" in alone.readings[0].slots else None
     if len(numbers) > 1 and said.says(ProblemCue.WHETHER_SIGNED_FOR) and message.sender.roles:
         return _each_of_them(message, said, work)

@@ -94,7 +94,9 @@ def corrected(
     ):
         return None
     own = work.own.last(message.sender.account, message.at - JUST)
-    may_name_people = own is not None and bool(own.books or own.trainings) and not said.names_a_day()
+    may_name_people = (
+        own is not None and bool(own.books or own.trainings or own.talk) and not said.names_a_day()
+    )
     is_of_it = said.event() is None and (said.first(NAME) is None or may_name_people)
     if own is not None and own.kind != "activity" and is_of_it:
         return None  # it is of what he has just written

@@ -24,6 +24,7 @@ from bot.conversation import (
     in_pieces,
     last_exchange,
     last_question,
+    loosely_changed,
     matter_in_hand,
     meant,
     not_of_it,
@@ -212,6 +213,7 @@ class Dialogue:
             usual = partial(self._as_a_question, message, alone, work)
         if waits is not None:
             usual = partial(ChangeByChange(message, waits, goes_on, work).answered, usual)
+            usual = partial(loosely_changed.answered, message, waits, usual, goes_on, work)
         if sense.meant is not None:
             reply = Misunderstood(message, sense.meant, waits, goes_on, work).answered(usual)
         elif sense.halves is not None and waits is None:

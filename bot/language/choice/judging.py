@@ -12,6 +12,7 @@ from bot.language.choice.frames import is_framed
 from bot.language.choice.may_i import gives_an_order
 from bot.language.choice.offering import CARDS, is_whole, offer, offer_both, shall_i
 from bot.language.choice.own_words import OWN_WORDS
+from bot.language.choice.undecided import Decided, how_far
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.marking import away
 from bot.language.marking.days import Tense
@@ -232,6 +233,8 @@ def _is_of_nothing(said: Said, intent: Intent) -> bool:
 def _is_not_told(said: Said, found: Sequence[Reading]) -> bool:
     """What might be, was heard elsewhere, is for somebody else or is to wait, is not written without asking."""
     if told_to_somebody(said.text) or is_framed(said, found[0].intent):
+        return True
+    if not found[1:] and how_far(said, found[0].intent) is Decided.NOT_YET:
         return True
     if said.words.startswith("听说") and gives_an_order(said):
         return False  # 听说改到三点了，我要开庭，请个假

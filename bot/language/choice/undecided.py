@@ -71,12 +71,17 @@ _WILL_TELL = phrase("[完好齐]了就(?:跟你说|告诉你)[一声吧啊。]*$
 _NEARLY = "(?<![很挺尽赶加飞真的])快要?(?:[补做改弄学看]|更新|整改)[完好]了。?$"
 _IS_AHEAD = {
     Intent.CHECK_IN: phrase("^我?先[^，。了]{2,8}，?再(?:过?[来去])?签个?到。?$"),
-    Intent.MAKE_UP: phrase(f"{_NEARLY}|(?:晚上|明天|周末|回头|回来)再把[^，。]*补[了上]。?$"),
+    Intent.MAKE_UP: phrase(
+        f"{_NEARLY}|(?:(?:晚上|明天|周末|回头|回来)再|^我?等[^，。]{{2,10}}，?我?[就再])把?[^，。]*补[了上]。?$"
+    ),
     Intent.SUBMIT_ITEM: phrase(
-        f"{_NEARLY}|才能[补改弄交][^，。]?。?$|本来[^，。]*能[改弄做][完好]，(?:结果|可是?|但)"
+        f"{_NEARLY}|(?:[改弄做]|完成)了?(?:[五六七八九]成|[一大]半)。?$|才能[补改弄交][^，。]?。?$|本来[^，。]*能[改弄做][完好]，(?:结果|可是?|但)"
     ),
     Intent.VERIFY_ITEM: phrase(
         "先(?:放一?放|放着|缓一?缓|等等)，[^，。]{2,12}再(?:销号|通过)。?$|先[^，。了]{2,6}再(?:销号|通过)。?$|补[一个张份上齐][^，。了]{1,5}[就才]能?(?:通过|销号)。?$"
+    ),
+    Intent.EXTEND_ITEM: phrase(
+        "延[^，。]{1,8}还是[^。]{1,16}(?:还在商量|还?没[想定][好下]?|再[说定])[呢吧。]*$"
     ),
     Intent.REFUSE: phrase("不是不能?(?:[批准延]|同意)，(?:等|得先|先)"),
 }
@@ -89,7 +94,7 @@ _IS_NO = (Intent.REFUSE, Intent.RETURN_ITEM)
 
 
 def how_far(said: Said, deed: Intent) -> Decided:
-    if deed not in _ITS_WORD or len(said.text) > LONGEST:
+    if deed not in _ITS_WORD.keys() | _IS_AHEAD.keys() or len(said.text) > LONGEST:
         return Decided.FULLY
     ahead = _IS_AHEAD[deed].search(said.words) if deed in _IS_AHEAD and not is_of_several(said) else None
     if ahead and not _IS_SETTLED.search(said.words.replace(ahead[0], "")):
@@ -98,7 +103,7 @@ def how_far(said: Said, deed: Intent) -> Decided:
         return Decided.NOT_YET
     if _EITHER_WAY.search(said.words):
         return Decided.ON_A_CONDITION if is_of_several(said) or "，" in said.words else Decided.NOT_YET
-    if deed in _IS_NO:
+    if deed in _IS_NO or deed not in _ITS_WORD:
         return Decided.FULLY
     each = {_at_its_word(said, deed, *one.span()) for one in _ITS_WORD[deed].finditer(said.text)}
     if each and Decided.FULLY not in each:

@@ -5,6 +5,7 @@ from dataclasses import replace
 from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
@@ -23,7 +24,7 @@ def all_the_same(said: Said, understanding: Understanding) -> Understanding | No
     (first,) = understanding.readings
     meant = (
         _who(said, first) or _of_all_kinds(said, first) or _held_late(said, first) or _how_far(said, first)
-    )
+    ) or _must_he(said, first)
     return Understanding((meant,)) if meant else _no_guess(said, understanding) or _afterwards(said, first)
 
 
@@ -36,6 +37,15 @@ def _who(said: Said, first: Reading) -> Reading | None:
         )
     of_talks = first.intent is Intent.QUERY_RULE and _WHO_LACKS_A_TALK.search(said.words)
     return reading(Intent.QUERY_MISSING, duty="talk", branch=said.branch_name()) if of_talks else None
+
+
+def _must_he(said: Said, first: Reading) -> Reading | None:
+    """22号的支委会我应该不用参加吧: of one meeting that is planned, and of no rule."""
+    is_of_one = first.intent is Intent.QUERY_RULE and said.event() and said.names_a_day()
+    day = said.glance(Tense.FUTURE) if is_of_one and said.says(Cue.MUST_I) else None
+    if day is None or day < said.today or "我" not in said.words:
+        return None
+    return reading(Intent.QUERY_CALENDAR, event=said.event_code(), period={"from": str(day), "to": str(day)})
 
 
 def _of_all_kinds(said: Said, first: Reading) -> Reading | None:

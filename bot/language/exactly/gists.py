@@ -106,7 +106,7 @@ _FOR_HIM = phrase("[帮给替代][他她]也?签")
 _WHAT_IT_COUNTS_AS = phrase("[算是].{1,6}还是|[要用需]不[要用需]|还?[要用][补请].{0,2}[吗不么]")
 _LOOK_UP = frozenset({Intent.QUERY_OWN, Intent.QUERY_MISSING})
 _TO_BE_WRITTEN = phrase("(?:帮我|给我|请|麻烦)(?:登记|记)(?:一?下|一笔)|给我?记上(?![没了])")
-_HOW_MANY_ASK = phrase("(?:多少|几个?)人请了?假")
+_HOW_MANY_ASK = phrase("(?:多少|几个?)人请了?假|请假的?(?:总?人数|有?多少|有几)")
 _OF_A_REMINDER = phrase("提醒|[叫喊]我")
 
 _PLAIN = frozenset({Intent.CONFIRM, Intent.CANCEL, Intent.REFUSE_SECRET})

@@ -122,8 +122,8 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
         return None
     if said.has(_ONLY_FOR_WHOM) and not _TELLS.search(said.words):
         return None
-    if word.slots.get(WORDS, "").startswith("了"):
-        return None  # 回话 ‖ 了没有: a word was cut in two
+    if _ARE_FOR_NOBODY.match(word.slots.get(WORDS, "")):
+        return None
     if WORDS not in word.slots:  # they are asked for
         is_asked = whom.slots[TO] == PASSED_ON and whom.weight > 0 and read.readings[0].intent is Intent.OTHER
         return Understanding((word,)) if is_asked and read.readings[0].slots.get("kind") != "late" else None
@@ -134,6 +134,8 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
     return None if has_its_way else Understanding((_with_its_occasion(said, whom, place, word),))
 
 
+_ARE_FOR_NOBODY = phrase("了|道(?![歉个声理谢])|(?:[嗯好行]，)?等我$|我?[打写说]错了$")
+"""The second half of a word that was cut in two (回话了, 知道); or all that is left is said to the bot."""
 _ONLY_A_PLAN = phrase(f"^(?:{DAY}|{PART}|{TIME})+召?开{EVENT}[， ](?:在|地点)[^，。 ]+[室厅庭]。?$")
 """The 党员 of 支部党员大会 are not spoken to."""
 _ITS_OCCASION = phrase(

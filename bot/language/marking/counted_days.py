@@ -15,20 +15,23 @@ FRIDAY, SUNDAY = 5, 7
 _WEEK = "(?:周|星期|礼拜)"
 _MAY_BE = phrase("第|头[一两三个次]|最后|那[个次两三]|的今天|[前后]的")
 _MONTH = "(?:(?P<month>1[0-2]|[1-9]|十[一二]?|[一二三四五六七八九])月份?|(?P<shift>[上本这下])个?月)(?P<end>底)?|(?P<ends>月底)"
+_YEAR = "(?:(?P<year>[去今明])年|(?P<new_year>[新开]年)|(?=年底))(?:年?底)?"
 _NTH = phrase(
-    f"(?:{_MONTH}|(?P<festival>{HOLIDAY}|五四|建党节|劳动节|圣诞|(?<![0-9一两二三半])年(?=后))节?(?:假期)?[之以过]?(?P<side>[前后])(?:上班)?)的?"
-    "(?:第(?P<nth>[一二三四五1-5])|(?P<first>头一?)|(?P<last>最后一?)|那一?)"
+    f"(?:{_MONTH}|{_YEAR}|(?P<festival>{HOLIDAY}|五四|建党节|劳动节|圣诞|(?<![0-9一两二三半])年(?=后))节?(?:假期)?[之以过]?(?P<side>[前后])(?:上班)?)的?"
+    "(?:(?P<back>倒数)?第(?P<nth>[一二三四五1-5])|(?P<first>头一?)|(?P<last>最后一?)|那一?)"
     f"(?:个?{_WEEK}(?P<weekday>[一二三四五六日天])|个?(?P<working>工作日)|(?<!那)(?<!那一)(?P<day>天)(?!了)|[个次回](?=(?P<event>{EVENT})))"
 )
+_IS_ON_NOW = phrase(f"{EVENT}(?:了|，?我?(?:签到|[到来]了)|圆满)")
+"""今年最后一次学习，签到: a remark on today's."""
 _AT_AN_END = phrase(
-    f"(?:{_MONTH}|(?P<year>[去今明])年|(?P<week>上上|下下|[上这本下])个?{_WEEK})的?"
+    f"(?:{_MONTH}|{_YEAR}|(?P<week>上上|下下|[上这本下])个?{_WEEK})的?"
     "(?:(?P<last>最后|(?:(?<=底)|(?<=底的))那)(?P<of_the_end>[一两三])|头(?P<of_the_head>[一两三])|第一|倒数第(?P<back>[一二三]))"
     "(?:天(?!了)|个(?P<working>工作日))"
 )
 """本月最后两天; 上周的最后一个工作日"""
 _WEEKS_AWAY = phrase(
-    f"(?:(?P<shift>上上|下下|上|下)个?{_WEEK}|(?P<many>[一两二三四])个?{_WEEK}[之以]?(?P<side>[前后]))的"
-    f"(?:(?P<today>今天)|(?<=[前后]的)(?:{_WEEK}(?P<weekday>[一二三四五六日天])|(?=(?P<event>{EVENT}))))"
+    f"(?:(?P<shift>上上|下下|上|下)个?{_WEEK}|(?P<many>[一两二三四])个?{_WEEK}[之以]?(?P<side>[前后]))(?:的|(?<=[前后])那[次个])"
+    f"(?:(?P<today>今天)|(?:(?<=[前后]的)|(?<=那[次个]))(?:{_WEEK}(?P<weekday>[一二三四五六日天])|(?=(?P<event>{EVENT}))))"
 )
 
 
@@ -39,6 +42,8 @@ def mark_counted_days(text: str, marks: Marks) -> str:
 
     def marked(found: re.Match[str]) -> str:
         if found["event"] and marks.value(found["event"]).event is not Event.FRIDAY_STUDY:
+            return found[0]
+        if "年" in found[0] and _IS_ON_NOW.match(found.string, found.end()):
             return found[0]
         weekday = FRIDAY if found["event"] else weekday_of(found["weekday"]) if found["weekday"] else None
         day = _nth(found, weekday) if found.re.pattern == _NTH.pattern else _weeks_away(found, weekday)
@@ -74,8 +79,9 @@ def _its_edge(found: re.Match[str], *, at_its_end: bool) -> Day:
     said, day = found.groupdict(), LAST if at_its_end else 1
     if said.get("week"):
         return Day(week=WEEK_SHIFTS[said["week"]], weekday=SUNDAY if at_its_end else 1)
-    if said.get("year"):
-        return Day(year_shift="去今明".index(said["year"]) - 1, month=12 if at_its_end else 1, day=day)
+    if not (said["month"] or said["shift"] or said["ends"]):
+        shift = None if said["new_year"] else "去今明".index(said["year"] or "今") - 1
+        return Day(year_shift=shift, month=12 if at_its_end else 1, day=day)
     if said["month"]:
         return Day(month=small(said["month"]), day=day)
     return Day(month_shift=MONTH_SHIFTS[said["shift"] or ""], day=day)
@@ -88,11 +94,14 @@ def _nth(found: re.Match[str], weekday: int | None) -> Day | None:
         if name in FIXED:
             return Day(month=FIXED[name][0], day=FIXED[name][1], then=then)
         return Day(holiday=Feast(name), then=then)
-    from_its_end = bool(found["last"] or found["end"] or found["ends"])
+    from_its_end = any(found.group("last", "back", "end", "ends")) or "年底" in found[0]
     if not (from_its_end or found["nth"] or found["first"]):
         return None  # 上个月那次学习
     then = Counted(
-        -1 if from_its_end else nth, weekday, bool(found["working"] or found["event"]), with_itself=True
+        -nth if found["back"] else -1 if from_its_end else nth,
+        weekday,
+        bool(found["working"] or found["event"]),
+        with_itself=True,
     )
     return replace(_its_edge(found, at_its_end=from_its_end), then=then)
 

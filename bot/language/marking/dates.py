@@ -8,7 +8,7 @@ from typing import Any
 from bot.language.marking import times
 from bot.language.marking.days import LAST, WEEKDAYS, Counted, Day, DaySpan
 from bot.language.marking.feast_days import mark_feast_days
-from bot.language.marking.marks import DAY, EVENT, NAME, PART, PERIOD, MarkKind, Marks
+from bot.language.marking.marks import DAY, EVENT, NAME, PART, MarkKind, Marks
 from bot.language.marking.numbers import small
 from bot.language.marking.same_week import in_their_week
 from bot.language.phrase import phrase
@@ -43,7 +43,7 @@ _DATES = phrase(
   | (?P<compact>(?<!\d)20\d\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])(?!\d))
   | (?P<date>(?:{_YEAR.format("dy")})?(?P<dm>{_N})月份?(?:的)?(?P<dd>{_N})(?:[日号]|(?![\d个人名次条月]|会一课|支部|组|(?<=一)[共直起般定]|(?<=一月一)[学主])))
   | (?P<slash>(?:(?<![\d.:/-])|(?<=[./]\d\d-)|(?<=[./]\d-))(?P<sm>\d{{1,2}})(?:[./-](?P<sd>\d{{1,2}})[日号]|/(?P<sd2>\d{{1,2}})(?!\d)
-        |[.-](?P<sd3>\d{{2}})(?![\d点时:分个%人]|(?<=-1[0-2])月(?![度底初末])|学时|(?<=3\.15)(?:专案|典型))|[.](?P<sd4>[1-9])(?=[-~到至]\d\d?\.\d|(?<=[-~到至]\d\.\d)|(?<=[-~到至]\d\d\.\d)|(?<=\.\d\d[和跟、]\d\.\d)|(?<=\.\d\d[和跟、]\d\d\.\d)|\ ?的?(?:{EVENT}|[上下]午|那[次天]|[欠缺落]的|开[的了]|晚上|我?请|前|[自补]学|志愿)|(?<=，1[0-2]\.\d)，|(?:(?<=^\d\.\d)|(?<=^1[0-2]\.\d))我?(?:[跟和与讲]|参加|中午))))
+        |[.-](?P<sd3>\d{{2}})(?![\d点时:分个%人]|(?<=-1[0-2])月(?![度底初末])|[学小]时|(?<=3\.15)(?:专案|典型))|[.](?P<sd4>[1-9])(?=[-~到至]\d\d?\.\d|(?<=[-~到至]\d\.\d)|(?<=[-~到至]\d\d\.\d)|(?<=\.\d\d[和跟、]\d\.\d)|(?<=\.\d\d[和跟、]\d\d\.\d)|\ ?的?(?:{EVENT}|[上下]午|那[次天]|[欠缺落]的|开[的了]|晚上|我?请|前|[自补]学|志愿)|(?<=，1[0-2]\.\d)，|(?:(?<=^\d\.\d)|(?<=^1[0-2]\.\d))我?(?:[跟和与讲]|参加|中午))))
   | (?P<moon>(?P<mr>上上|上|本|这|当|下)个?月的?(?P<md>{_N})[日号])
   | (?P<edge>(?:(?P<em>{_N})月份?|(?P<er>(?<![不对])上|本|这|当|下)个?月(?:的)?|(?P<bare_month>月)|(?P<ey>去年|今年|本年|明年)?年)
         (?P<end>底|末)(?!考))
@@ -87,22 +87,10 @@ def mark_dates(text: str, marks: Marks) -> str:
     marked = _TWO_DAYS.sub(lambda found: _merge(found, marks), marked)
     marked = _GOES_ON_FROM_IT.sub(lambda found: _from_that_day(found, marks), marked)
     marked = _THAT_DAY.sub(lambda found: _as_named(found, marks), marked) if "当天" in text else marked
-    marked = _ITS_WEEK_FIRST.sub(lambda found: _of_that_week(found, marks), marked)
     marked = in_their_week(marked, marks)
     marked = _HELD_INSTEAD.sub(lambda found: _of_that_month(found, marks), marked)
     marked = _SIDE_BY_SIDE.sub(lambda found: _of_that_month(found, marks), marked)
     return _ITS_EVE.sub(lambda found: _beside(found, marks), marked)
-
-
-_ITS_WEEK_FIRST = phrase(f"^({PERIOD})([^{DAY[1:-1]}。]+，是?)({DAY})(?=$|[，。])")
-
-
-def _of_that_week(found: re.Match[str], marks: Marks) -> str:
-    """上周跟刘洋谈过心了，周三"""
-    week, day = marks.value(found[1]), marks.value(found[3])
-    if week.unit != "week" or not week.shift or day != Day(weekday=day.weekday):
-        return found[0]
-    return found[1] + found[2] + marks.put(MarkKind.DAY, replace(day, week=week.shift), marks.plain(found[3]))
 
 
 def _as_named(found: re.Match[str], marks: Marks) -> str:

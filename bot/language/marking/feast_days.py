@@ -37,7 +37,10 @@ _BY_ITSELF = phrase(
 )
 """The long holidays are more than a day."""
 _OF_NO_OTHER_MEANING = phrase(f"(?=正月|大年初){_FEAST}")
-_AT_NEW_YEAR, _BARE = phrase("除夕|年三十|春节|过年|正月|大年"), phrase("(?<=[到至，])(?=初[一二三四五六七八九十](?:$|[，。请回上休]))")
+_AT_NEW_YEAR, _BARE = (
+    phrase("除夕|年三十|春节|过年|正月|大年"),
+    phrase("(?<=[到至，])(?=初[一二三四五六七八九十](?:$|[，。请回上休]))"),
+)
 """除夕到初七"""
 
 
@@ -65,7 +68,9 @@ def _marked(found: re.Match[str], marks: Marks) -> str:
 def _day(said: dict[str, str]) -> Day:
     """Which days are free is often a guess until the year's decree is out, so a day of those is shown first."""
     name = said.get("name", "春节")
-    later = small(said["of_the_moon"].lstrip("初")) - 1 if "of_the_moon" in said else _FROM_NEW_YEAR.get(name, 0)
+    later = (
+        small(said["of_the_moon"].lstrip("初")) - 1 if "of_the_moon" in said else _FROM_NEW_YEAR.get(name, 0)
+    )
     later += small(said["nth"]) - 1 if "nth" in said else {"前": -1, "后": 1}.get(said.get("side", ""), 0)
     then = Counted(later) if later else None
     if "last" in said or "over" in said or ("free" in said and said.get("side") == "后"):

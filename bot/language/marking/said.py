@@ -280,7 +280,7 @@ class Said:
         ):
             return
         said: Day | None = self.first(DAY)
-        by_weekday = said is None or said.weekday == FRIDAY
+        by_weekday = said is None or said.weekday == FRIDAY or self.glance(Tense.PAST) != day
         if by_weekday and day < self.today and not self.calendar.is_workday(day):
             self.ask(asking_back.no_session(day))
 

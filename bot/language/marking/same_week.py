@@ -19,6 +19,8 @@ _BY_THEIR_NUMBERS = phrase(
     f"(?=(?P<each>{_OF_EACH})|$|[，。请都休要我这]|出差|开庭|有庭|培训|{PART}|的?{EVENT}|{LENGTH}[，都请我])"
 )
 _ITS_WEEK_APART = phrase(f"(?P<week>{PERIOD})(?P<between>(?:我们?|只[有请]?|就请?|要|想)+)(?P<day>{DAY})")
+_ITS_DAY_LAST = phrase(f"^(?P<week>{PERIOD})(?P<between>[^{DAY[1:-1]}。]+，是?)(?P<day>{DAY})(?=$|[，。])")
+"""上周跟刘洋谈过心了，周三"""
 _OF_TWO_WEEKS = phrase(f"(?P<week>{PERIOD})(?P<joint>[和跟、])(?P<day>{DAY})")
 """上周和这周的周二"""
 _ON_IT = f"(?:{PART}|{TIME}|的)*{EVENT}?"
@@ -33,6 +35,7 @@ _LIKEWISE = phrase(
 def in_their_week(text: str, marks: Marks) -> str:
     if not _A_WEEKDAY.search(marks.plain(text)):
         return text
+    text = _ITS_DAY_LAST.sub(lambda found: _joined(found, marks, kept=found["week"]), text)
     text = _OF_TWO_WEEKS.sub(lambda found: _in_both(found, marks), text)
     text = _BY_THEIR_NUMBERS.sub(lambda found: _each_by_its_name(found, marks), text)
     text = _ITS_WEEK_APART.sub(lambda found: _joined(found, marks), text)
@@ -65,11 +68,11 @@ def _in_both(found: re.Match[str], marks: Marks) -> str:
     )
 
 
-def _joined(found: re.Match[str], marks: Marks) -> str:
+def _joined(found: re.Match[str], marks: Marks, kept: str = "") -> str:
     week, day = marks.value(found["week"]), marks.value(found["day"])
     if week.unit != "week" or week.shift not in _WEEKS or not (day.weekday and day.is_bare):
         return found[0]
-    return found["between"] + _marked(replace(day, week=week.shift), marks)
+    return kept + found["between"] + _marked(replace(day, week=week.shift), marks)
 
 
 def _of_that_week(found: re.Match[str], marks: Marks) -> str:

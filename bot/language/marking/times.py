@@ -8,7 +8,7 @@ from bot.domain.calendar import WorkCalendar
 from bot.language.marking.numbers import CHINESE, parse, small
 from bot.language.phrase import phrase
 
-_N = r"(?:\d{1,3}(?:\.\d)?|[一二两三四五六七八九十俩仨廿卅]{1,3})"
+_N = r"(?:\d{1,3}(?:\.\d|\.[27]5)?|[一二两三四五六七八九十俩仨廿卅]{1,3})"
 
 _HALF_DAY, _DAY = 240, 480
 
@@ -49,7 +49,7 @@ LENGTH = rf"""
   | (?<!第) (?P<n>{_N}) 个? (?:(?P<and_half>半)|(?<=个)[多来把])? (?P<unit>小时(?![以之]外|(?<=24小时)(?:值[班守]|自助|备勤))|钟头|(?<=[个半])钟(?![点声表])|学时|课时|h(?![a-z])|hours?)
         (?: (?P<extra>[零又]?\d{{1,2}}|[零又]?[{CHINESE}]{{1,3}})分钟?(?!钟?[也都]?[没不][少落差快]) | (?P<unsaid>[1-5]\d|[二三四五]?十五?)(?=$|[，。； ]) | (?P<half_more>半) | [零又]?(?P<quarters_more>[一三])刻钟? )?
   | (?<!几)学时[：是 ]?(?P<credits>\d(?:\.5)?)(?![\d个])
-  | (?P<minutes>{_N}|[{CHINESE}]{{1,4}})(?:[来多几]?分钟(?!(?<=一分钟)[也都]?[没不])|min(?![a-z]))
+  | (?<!几) (?P<minutes>{_N}|[{CHINESE}]{{1,4}})(?:[来多几]?分钟(?!(?<=一分钟)[也都]?[没不])|min(?![a-z]))
   | (?P<quarters>[一二两三123])刻钟
   | (?<!第) (?P<workdays>{_N})个?(?:工作日|工作天)
   | (?:(?<![第月这后前])|(?<=[推延往提][后前])) (?P<days>{_N}) (?: 整?天(?P<days_half>半)?(?![前后以之]|气|使|天|到[晚黑]|.遍) | 日(?=[内整]|[之以]内|期限) )
@@ -134,6 +134,8 @@ def with_both_hours(text: str) -> str:
 TIME = rf"{_clock(1)}(?:\ ?(?:(?:一直)?[讲学干忙开搞站值守待坐弄]?到|至|[-~—–]+)\ ?{_clock(2)})?"
 """Pattern of a time of day or a range of two, to be compiled with re.VERBOSE."""
 
+_OR_AN_HOUR_LATER = phrase("(?<=^[一两二三四五六七八])[两二三四五六七八九]$")
+"""三四点 is three at the earliest."""
 _AFTERNOON = phrase("中午|正午|午后|下午|傍晚|晚|夜")
 
 
@@ -152,7 +154,7 @@ def time(found: re.Match[str], part_before: str = "") -> Time | None:
 
 def _minute(found: re.Match[str], n: int, part: str) -> int | None:
     """Minutes after midnight. Without a part of day 1–6 is the afternoon, 7–12 as said."""
-    hour = small(found[f"h{n}"] or found[f"H{n}"])
+    hour = small(found[f"h{n}"] or _OR_AN_HOUR_LATER.sub("", found[f"H{n}"]))
     past = found[f"m{n}"] or found[f"M{n}"] or "0"
     past = past.lstrip("零过").rstrip("分") or "0"
     minute = {"半": 30, "一刻": 15, "三刻": 45}.get(past)

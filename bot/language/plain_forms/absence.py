@@ -21,6 +21,7 @@ _OF_ONE_THAT_IS_FILED = phrase(
 _OF_ONE_SESSION = phrase(
     f"(?:{DAY}|{PART}|{PERIOD}|[这那下]次)的?(?:那[个次场天])?(?:{EVENT}|会|活动)|{ITEM}"
 )
+_UP_TO_A_DAY = phrase(f"我?(?P<day>{DAY})[之以]?前(?=(?:的{EVENT})?我?都?请个?假(?:$|[，。 ]))")
 _WHEN_HE_HEARD = phrase(f"{DAY}(?:{PART})?(?=[刚才]*(?:接到?|收到|得到)?(?:院里|庭里|领导)?的?通知)")
 _BEGINS = phrase(
     f"[从自]?(?P<when>{DAY}|{PERIOD})(?P<hour>{PART}|{TIME})?(?P<onwards>开始|算?起(?![床不来诉草早飞个程])|[以往]后)?"
@@ -64,6 +65,9 @@ def as_one_stretch(said: Said) -> Said:
 
 def put_together(said: Said) -> Said:
     """The same of words that are known to tell of an absence."""
+    if (until := _UP_TO_A_DAY.match(said.text)) and (said.glance(Tense.FUTURE) or said.today) > said.today:
+        since = said.mark_of(said.today, worked_out=True)
+        return said.part(f"{since}到{until['day']}{said.text[until.end() :]}")
     if "~" in said.text:
         said = said.part(re.sub(f"(?<={DAY})~(?={DAY})", "到", said.text))
     if any(map(said.has, (_OF_ONE_SESSION, RANGE, NOT_THAT_LONG, SO_MANY_MORE))):

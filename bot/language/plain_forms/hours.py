@@ -19,6 +19,9 @@ _REMINDED_BEFORE = phrase(
 )
 _TWO_SITTINGS = phrase(f"({TIME})[，、和 ]({TIME})")
 _HAS_SITTINGS = phrase("自学|志愿|培训")
+_STUDIED_BY_THE_CLOCK = phrase(
+    f"(?:^|(?<=^{DAY})|(?<=^我{DAY})|(?<=^{DAY}我))从?(?P<time>{TIME})(?P<how>我?(?:在家)?自学了[^，。{TIME[1:-1]}{LENGTH[1:-1]}{EVENT[1:-1]}]*|)(?=。?$)"
+)
 _MOVES = "(?:[改挪调推延提]|推迟|提前|顺延)[到至在]"
 _TO_THE_DAY_BESIDE = phrase(f"{_MOVES}(?:(?P<later>第二天|次日|后一天)|前一天)")
 _ON_THAT_DAY = phrase(f"^([^{DAY[1:-1]}]*{_MOVES})({DAY})(?={TIME})")
@@ -29,7 +32,8 @@ def with_its_half_of_the_day(said: Said) -> Said:
 
 
 def with_whole_times(said: Said) -> Said:
-    return _put(_put(_by_one_day(said), _TWO_SITTINGS, _in_all), _ON_THAT_DAY, _on_its_own_day)
+    said = _put(_put(_by_one_day(said), _TWO_SITTINGS, _in_all), _STUDIED_BY_THE_CLOCK, _for_so_long)
+    return _put(said, _ON_THAT_DAY, _on_its_own_day)
 
 
 def _put(said: Said, pattern: re.Pattern[str], way: Callable[[Said, re.Match[str]], str]) -> Said:
@@ -79,6 +83,15 @@ def _in_all(said: Said, found: re.Match[str]) -> str:
         return ""  # the second is of something else
     minutes = first.minutes + second.minutes
     return said.marks.put(MarkKind.LENGTH, Length(minutes), f"{minutes}分钟")
+
+
+def _for_so_long(said: Said, found: re.Match[str]) -> str:
+    """昨晚七点半到九点自学了党章; 昨晚八点学到十点"""
+    minutes, words = said.marks.value(found["time"]).minutes, said.marks.plain(found["time"])
+    if not minutes or not (found["how"] or ("晚" in words and "学到" in words)):
+        return ""
+    length = said.marks.put(MarkKind.LENGTH, Length(minutes), f"{minutes}分钟")
+    return f"{'晚' * words.startswith('晚')}{found['how'] or '自学了'}{length}"
 
 
 def _on_its_own_day(said: Said, found: re.Match[str]) -> str:

@@ -10,7 +10,9 @@ from bot.language.plain_forms.ends import AFTER_A_HOLIDAY, at_work_again
 
 _A_TERM = f"(?:[到至]{DAY}|{LENGTH})"
 _IS_OF_A_PROBLEM = phrase("[0-9一二三四五六七八九十]号|整改|问题|延期")
-_TO_AFTER_A_HOLIDAY = phrase(f"(?<=[延期缓][到至]){AFTER_A_HOLIDAY}(?:上班)?(?=[，。吧 ]|$)")
+_TO_AFTER_A_HOLIDAY = phrase(
+    f"(?<=[延期缓][到至]){AFTER_A_HOLIDAY}(?:上班)?(?P<more>{LENGTH})?(?=[，。吧 ]|$)"
+)
 _AS_IT_IS = phrase(
     f"[从由](?:{DAY}|{ITEM})(?=延期?[到至])|(?:(?<=问题)|(?<={ITEM})){DAY}前?(?=来不及|完不成|改不完)"
 )
@@ -33,5 +35,8 @@ def with_one_term(said: Said) -> Said:
 
 
 def _first_working_day(said: Said, found: re.Match[str]) -> str:
+    """Or the last of so many days from there."""
     day = at_work_again(said, found)
+    if day and found["more"]:
+        day = said.marks.value(found["more"]).last_day(day, said.calendar)
     return said.mark_of(day, worked_out=True) if day else found[0]

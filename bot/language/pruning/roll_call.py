@@ -13,6 +13,7 @@ _N = "[两俩二三四五2-5]"
 _ONE = "[个条张项位人]"
 _ROW = f"(?:{NAME}|{ITEM})(?:[、和跟与]?(?:{NAME}|{ITEM}))*"
 _NUMBERS = phrase("\\d{1,2}号?(?:[、和]\\d{1,2}号?)+")
+_AS_AN_ARTICLE = phrase("(?:第|(?<=\\d、))(\\d{1,2})条")
 _FROM_TO = phrase("(\\d\\d?)号?到(\\d\\d?)号(?=里)")
 _BY_PLACE = phrase(f"(?P<side>前|最?后)(?:者|[面头]那{_ONE}|一{_ONE}|(?P<many>{_N}){_ONE})")
 _THE_REST = phrase(
@@ -54,8 +55,9 @@ def _with(who: str, matter: str) -> str:
 
 def _roll(said: Said) -> tuple[list[str], str, str] | None:
     """Who or what is on it, what they have asked for, and what is said behind it."""
-    if (numbers := _NUMBERS.match(said.words)) is not None:
-        names, behind = [f"{one}号" for one in re.findall("\\d+", numbers[0])], said.words[numbers.end() :]
+    words = _AS_AN_ARTICLE.sub(r"\1号", said.words)
+    if (numbers := _NUMBERS.match(words)) is not None:
+        names, behind = [f"{one}号" for one in re.findall("\\d+", numbers[0])], words[numbers.end() :]
     elif (stretch := _FROM_TO.match(said.words)) is not None:
         names = [f"{one}号" for one in range(int(stretch[1]), int(stretch[2]) + 1)]
         behind = said.words[stretch.end() :]

@@ -100,7 +100,7 @@ def _was_lately(said: Said) -> bool:
 _WHICH_OF_TWO = phrase(f"{DAY}还是|还是{DAY}")
 
 
-_UNTIL_THEN = phrase(f"{DAY}(?:[之以]?前|为止)|^(?:那|从?现在)?(?:截[止至]|到){DAY}还")
+_UNTIL_THEN = phrase(f"{DAY}(?:[之以]?前|为止)|^(?:那|从?现在)?(?:截[止至]|到){DAY}还|现在[到至]{DAY}")
 
 
 def calendar(said: Said) -> list[Reading]:

@@ -273,9 +273,10 @@ def _kept(said: Said, clauses: Sequence[str]) -> str | None:
         and not _is_term(clause)
         and not _GRUMBLE.search(clause)
     ]
-    return "，".join(kept) or None
+    return _ITS_LABEL.sub("", "，".join(kept)) or None
 
 
+_ITS_LABEL = phrase("^(?:理由|原因)[是：](?=..)")
 _THE_TERM_FIRST = phrase(f"^ ?{DAY}吧 ")
 _GRUMBLE = phrase(
     "(?:咋|怎么|为啥|凭啥|凭什么)(?:又|就|还)?给?.{0,3}(?:退|打回)|^(?:啥|什么)意思$|^我?是?说$|^我?[要想]提交$"

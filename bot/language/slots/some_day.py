@@ -7,7 +7,7 @@ from datetime import timedelta
 
 from bot.language.intents import Asked, Choice, Intent, Reading
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, EVENT, PERIOD
+from bot.language.marking.marks import DAY, EVENT, NUMBER, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -36,6 +36,8 @@ _SEASONS = {
 }  # fmt: skip
 """The months in which something may be done on the occasion of each."""
 _EITHER = phrase(f"{DAY}(?:或者?|还是){DAY}(?!.*(?:[就定改]|还是){DAY})")
+_ONE_OF_A_PERIOD = phrase(f"{PERIOD}底?的?(?:第|倒数|最后|头){NUMBER}?[次个回场]的?{EVENT}")
+"""四季度最后一次学习 is not all of them."""
 _MEANS_TO = phrase("打算|准备|计划|[想要再]")
 _JUST_NOW = phrase("刚|现在|这会儿")
 _REPORTS = frozenset({Intent.LOG_STUDY, Intent.LOG_TALK, Intent.LOG_ACTIVITY, Intent.LOG_MEETING})
@@ -121,6 +123,8 @@ def _which_of_the_weekend(said: Said, its_word: str) -> Asked:
 def _of_what_is_to_come(said: Said, intent: Intent) -> Asked | None:
     event = said.event()
     names_its_week = said.first(PERIOD) is not None and event is not None and "半周" not in said.words
+    if said.has(_ONE_OF_A_PERIOD) and intent is Intent.LEAVE:
+        return Asked("请问是哪一天？", lacks="date")
     if names_its_week or not _THAT_IS_TO_COME.search(said.words):
         return None
     question = "请问是哪一天？几天的话，请说几号到几号。" if intent is Intent.LEAVE else "请问定在哪一天？"

@@ -20,6 +20,11 @@ _MINUTES = phrase(
 )
 _MINUTES_EACH = phrase("(?:分别|依次)[^，。0-9]{0,4}(?:[0-9]{2,3}[、和])+(?=[0-9]{2,3}分钟)")
 _TERM_OF_ANOTHER = phrase("(延期?[到至][^，。]{2,7}[，、 ][0-9]{1,2}号)(?=[到至](?:[0-9]{1,2}[月日]|下*周))")
+_EACH_ITS_TERM = phrase(f"{_BEGINS}([0-9]{{1,2}})、(?=[0-9]{{1,2}}号分别)")
+_ITS_NEXT_STEP = phrase("(第[0-9]{1,2}条|[0-9]{1,2}号)(已?签收了?，)(?:同时|并且?|另外|顺便)(?=申请延)")
+_TWO_OF_A_MONTH = phrase(
+    "((?:[本这下]个?|1[0-2]|[1-9])月份?的?)(第[一二三四])个?[、和](?=第[二三四五](个(?:周|星期|礼拜).))"
+)
 _MAY_SPARE_ONE = phrase("假|分钟|延")
 
 
@@ -28,6 +33,8 @@ def each_with_its_unit(text: str) -> str:
         return text
     text = _A_STRETCH_OF_A_MONTH.sub(r"\1月\2号到\3号", _IN_WORDS.sub(r"\1号\2号", text))
     text = _TERM_OF_ANOTHER.sub(r"\1延期", _DAYS.sub(_as_days, text))
+    text = _ITS_NEXT_STEP.sub(r"\1\2\1", _EACH_ITS_TERM.sub(r"\1号和", text))
+    text = _TWO_OF_A_MONTH.sub(r"\1\2\3和\1", text)
     if "学" in text and "分钟" in text:
         text = _MINUTES_EACH.sub(lambda found: re.sub("(?=[、和])", "分钟", found[0]), text)
         first, unit, rest = text.partition("分钟")

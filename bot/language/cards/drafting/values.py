@@ -63,7 +63,14 @@ def like(new: Particular, old: list[Particular]) -> list[Particular]:
     """Those whose place it may take. A bare figure may be an amount, a day of the month or a room."""
     if new.kind == A_COUNT and not new.unit:
         return [one for one in old if re.search("[0-9]", one.words)]
-    return [one for one in old if (one.kind, one.unit) == (new.kind, new.unit)]
+    alike = [one for one in old if (one.kind, one.unit) == (new.kind, new.unit)]
+    if new.kind == A_DAY and alike[1:]:  # 25日前报全年台账 has one day
+        return [one for one in alike if _is_a_period(one) == _is_a_period(new)]
+    return alike
+
+
+def _is_a_period(value: Particular) -> bool:
+    return value.words.endswith(("年", "年度", "季度", "月", "月份"))
 
 
 _NAMED_DAY = phrase("(.*月)?[^月]+[日号]")
