@@ -43,6 +43,7 @@ from bot.conversation import (
     while_asked,
     whom,
     without_a_scene,
+    worked_out,
     worries,
 )
 from bot.conversation.as_typed import or_as_typed
@@ -214,6 +215,8 @@ class Dialogue:
         if waits is not None:
             usual = partial(ChangeByChange(message, waits, goes_on, work).answered, usual)
             usual = partial(loosely_changed.answered, message, waits, usual, goes_on, work)
+        else:
+            usual = partial(worked_out.answered, message, usual, goes_on, work)
         if sense.meant is not None:
             reply = Misunderstood(message, sense.meant, waits, goes_on, work).answered(usual)
         elif sense.halves is not None and waits is None:

@@ -194,8 +194,6 @@ def _note(said: Said, readings: Readings) -> Readings:
     if others or (one.intent is Intent.NOTIFY and (not reminds or "date" not in one.slots)):
         return readings
     note = from_first_to_last(said, free_words(said, Told.REMINDER if reminds else Told.ITEM, readings))
-    if not reminds and _HE_IS_TOLD_ANYWAY.fullmatch(note or one.slots.get("note", "")):
-        return (_with(one, {"note": ""}),)
     note = note.removeprefix("们")  # the weights may cut 让他们 in two
     note = note[1:] if note.startswith("醒") and f"提{note}" in said.words else note
     if _ONLY_TO_BE_REPORTED.fullmatch(note) and (done := said.words.partition(f"，{note}")[0]) != said.words:
@@ -209,7 +207,6 @@ def _note(said: Said, readings: Readings) -> Readings:
     return (_with(one, {"note": _from_a_whole_word(said, one, note)}),) if note else readings
 
 
-_HE_IS_TOLD_ANYWAY = phrase("(?:麻烦|请|你|帮我)*(?:转告|告诉|通知)[他她]?一下[他她]?")
 _SUMMONS = phrase(
     "催[^。]*，(?:[让叫][他她](?P<summons>[^，。]{0,8}(?:办公室|来一趟|找我|回电话)[^，。]{0,8})|告知(?P<warning>[^，。]{6,30}))"
 )

@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from bot.domain.calendar import WorkCalendar
 from bot.language.marking.days import Day, DaySpan, Tense, monday, shifted_month
 from bot.language.marking.feasts import FIXED
-from bot.language.marking.marks import DAY, NUMBER, PERIOD, Marks
+from bot.language.marking.marks import DAY, LENGTH, NUMBER, PERIOD, Marks
 from bot.language.marking.numbers import small
 from bot.language.phrase import phrase
 
@@ -40,6 +40,10 @@ _PARTS = {
     "下半月": (16, 31),
 }
 _PART_OF_A_MONTH = phrase(f"({PERIOD})的?({'|'.join(_PARTS)})")
+_MONTHS_OF_IT = phrase(
+    f"(?P<of>{PERIOD})的?(?:(?P<head>[前头第])|最?后|(?P<middle>中间那?))(?P<many>{LENGTH}|一?个月|{NUMBER}个月)"
+)
+"""本季度前两个月"""
 _SOME_MONTHS = phrase(
     f"({NUMBER})(?:[到至~-]|(?<=..)[、和]|、(?=.[^：，。]*$)|(?:、{NUMBER}){{1,4}}、)({PERIOD})"
 )
@@ -67,6 +71,7 @@ class Spans:
             (_SINCE.search(self.text), self._since),
             (_BEFORE.search(self.text), self._before),
             (_PART_OF_A_MONTH.search(self.text), self._part_of_a_month),
+            (_MONTHS_OF_IT.search(self.text), self._months_of_it),
             (_SOME_MONTHS.search(self.text), self._some_months),
             (_FIRST_ONES.search(self.text), self._first_quarters),
             (_NEIGHBOURS.search(words), self._neighbours),
@@ -136,6 +141,18 @@ class Spans:
             if month.unit == "month"
             else None
         )
+
+    def _months_of_it(self, said: re.Match[str]) -> Span | None:
+        first, last = self.marks.value(said["of"]).span(self.today, self.tense)
+        count, months = self.marks.plain(said["many"]), range(first.month, last.month + 1)
+        many = small(count.removesuffix("个月") or "1") if count.endswith("个月") else 0
+        if not 0 < many < len(months) or first.day > 1 or (said["middle"] and len(months) != 3):
+            return None
+        if said["middle"] or said["head"] == "第":
+            some = months[1:2] if said["middle"] else months[many - 1 : many]
+        else:
+            some = months[:many] if said["head"] else months[-many:]
+        return date(first.year, some[0], 1), _end_of(first.year, some[-1])
 
     def _some_months(self, said: re.Match[str]) -> Span | None:
         """7到9月, 10、11月"""

@@ -17,7 +17,12 @@ _SUMS: tuple[tuple[re.Pattern[str], Callable[[float, int, int], float]], ...] = 
     (phrase(f"(?P<it>{LENGTH})[×xX*](?P<n>{NUMBER})"), lambda n, it, _unit: n * it),
     (phrase(f"{_HOW_MANY}[+加](?P<it>{LENGTH})"), lambda n, it, unit: it + n * unit),
     (phrase(f"(?P<it>{LENGTH})[差少](?P<n>{LENGTH}|{NUMBER}(?=分))分?"), lambda n, it, _unit: it - n),
-    (phrase(f"(?<![还只就])差(?P<n>{LENGTH})(?P<it>{LENGTH})"), lambda n, it, _unit: it - n),
+    (phrase(f"(?<![还只就])差(?P<n>{LENGTH})[满到]?(?P<it>{LENGTH})"), lambda n, it, _unit: it - n),
+    (
+        phrase(f"(?P<it>{LENGTH})(?:还多|还要多|，?又多[干学做]了)(?P<n>{LENGTH})"),
+        lambda n, it, _unit: it + n,
+    ),
+    (phrase(f"{_HOW_MANY}班，每班(?P<it>{LENGTH})"), lambda n, it, _unit: n * it),
     (phrase(f"{_HOW_MANY}[到至~-](?P<it>{LENGTH})"), lambda n, it, unit: min(n * unit, it)),
 )
 """Each gives the minutes from the other figure, the length, and the minutes of that one's unit. Of a range the least counts."""

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from bot.language.intents import Intent, Reading, Values
 from bot.language.marking.days import DaySpan, Tense
-from bot.language.marking.marks import DAY, NAME, NUMBER, PERIOD
+from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PERIOD
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
@@ -99,7 +99,8 @@ def _somebody_owes(said: Said) -> bool:
 
 _ONLY_SOME = phrase(
     f"^(?!.*[都全齐]).*收[了到]{NUMBER}个?人的?。?$|^[^，。和、]*{NUMBER}(?:党?小)?组的?[收交]齐了。?$|(?:基本上?|差不多|大部分|快要?)都?[收交缴]?[齐完]了?。?$"
-    "|不是都[收交缴]了。?$|陆续在?[收交缴]中?。?$|(?:大部分|大?多数)人?都?已?[收交缴]了。?$"
+    f"|^(?!.*(?:[都全齐完清]|{LENGTH})).*(?:[才就只]有?(?:几个|{NUMBER}半|一半|支委|[收交]到?了?{NUMBER})|陆续|七七八八|[收交缴]了{NUMBER}(?:%|个人。?$))"
+    "|在职的都[交缴]了。?$|不是都[收交缴]了。?$|陆续在?[收交缴]中?。?$|(?:大部分|大?多数)人?都?已?[收交缴]了。?$"
     f"|^[^齐]*[收交缴](?:了|到了?|上来了?)(?:{NUMBER}[大小]?[半成]|一[大小]?半|[七八九]成|[一大]部分|大半|一些)多?。?$"
 )
 _OF_SO_MANY = phrase(

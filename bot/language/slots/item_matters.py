@@ -78,6 +78,7 @@ def _plan(said: Said, _found: re.Match[str]) -> Values:
     }
 
 
+_HE_IS_TOLD_ANYWAY = phrase(f"，(?:麻烦|请|你|帮我)*(?:转告|告诉|通知)[他她]?(?:一|{NUMBER})下[他她]?。?$")
 _MEASURES = phrase(
     "措施(?:(?:写得|[莫别不])[^，。]{2,5}，)?请?(?:应该?[是为]|改[成为]|更正为|是|为|：)：?(.+)", re.DOTALL
 )
@@ -135,7 +136,7 @@ def _apart_from_measures(said: Said) -> tuple[Said, str]:
 def _measures(said: Said) -> str | None:
     """What will be done: the clauses without item, person and day."""
     text = re.sub(f"{_GIVEN_TO}{NAME}(?:同志)?(?:负责|牵头|整改|[来去]?[改办弄做跑]|盯着)?", "，", said.text)
-    text = re.sub(f"{NAME}(?:同志)?(?:具体|来)?(?:负责|牵头)", "，", text)
+    text = re.sub(f"{NAME}(?:同志)?(?:具体|来)?(?:负责|牵头)", "，", _HE_IS_TOLD_ANYWAY.sub("", text))
     text = re.sub(
         f"(?<={ITEM})的?{NAME}(?:同志)?(?:[来去]?[改办弄做跑收催管]|盯着)?(?=$|[，。； ])", "，", text
     )

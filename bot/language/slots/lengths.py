@@ -18,7 +18,9 @@ _OF_SOME = phrase(f"{NAME}|{DAY}.*{DAY}|{PERIOD}|我们|[他她]|俩|两天")
 """Of several people or days each has an entry of his own."""
 _AND = phrase("、?(?:和(?![谐平国])|跟|以?及|与)|、")
 _EACH_TIME = phrase(f"(?P<many>{NUMBER})[次回遍]，?每[次回遍](?:都是|学了?)?(?P<length>{LENGTH})")
-_A_BREAK = phrase(f"中[间途](?:休息|歇|停|吃饭[用花去]?)了?(?P<length>{LENGTH})")
+_A_BREAK = phrase(
+    f"(?:中[间途](?:休息|歇|停|吃饭[用花去]?)了?|[扣去减刨除][掉去除]?(?:中间)?(?:休息|午休|吃饭)的?)(?P<length>{LENGTH})"
+)
 _ONE_MORE = phrase(f"(?:{PART}|然后|接着|后来)*[又还再](?:自?学|[看读听])了?[^，。]*{LENGTH}(?!的?[车琴歌])")
 _WHAT = phrase("条例|党章|准则|[法典]|精神|讲话|报告|党史|》")
 _ONLY_WHAT = phrase(f"[^，。是写]{{0,10}}(?:{_WHAT.pattern})(?:自?学了|[看读]了)?{LENGTH}")
