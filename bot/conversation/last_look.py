@@ -54,6 +54,7 @@ from bot.language.text.normalise import clean
 LEFT_AS_IT_IS = {
     Wavers.NOT_WANTED: wording.LEFT_AS_IT_WAS,
     Wavers.UNCLEAR: "没有办：没听明白是哪几条。请直接说编号，如“1号、2号……”。",
+    Wavers.WHOSE: "没有办：没听明白是哪一位的。请连姓名一起再说一遍。",
     Wavers.NOT_DONE: wording.NOT_DONE_YET,
     Wavers.LATER: "好的，现在不登记。到时候再告诉我。",
     Wavers.NOT_YET: "好的，先不办，它还在待办里。定下来再告诉我。",
@@ -89,6 +90,8 @@ def doubt(message: Message) -> Wavers | None:
         return Wavers.NOT_WANTED
     if message.intent not in _AT_ONCE:
         return None
+    if message.intent in (Intent.APPROVE, Intent.REFUSE) and message.says(DeedCue.ONLY_FOR_COMPARISON):
+        return Wavers.WHOSE
     if (left_open := _left_open(message)) in LEFT_AS_IT_IS:
         return left_open
     may_be_later = message.intent is Intent.REFUSE and message.says(Cue.MAY_ONLY_PUT_IT_OFF)

@@ -24,6 +24,7 @@ class Wavers(Enum):
     NOT_DONE = auto()
     LATER = auto()
     UNCLEAR = auto()
+    WHOSE = auto()  # somebody is named only to tell who another is
 
 
 _NO = "不(?:同意|批|准|予|给|行|得|让|可以|能|合格|通?过|成立)|别批|驳|退|打回|重[新做交报弄改]"
