@@ -17,6 +17,7 @@ from bot.language.context import by_the_card, exempt, near_it, whole_house
 from bot.language.context.his_pause import MAY_BE_OF_A_PAUSE, of_his_pause
 from bot.language.context.last_but_one import MAY_COUNT_BACK, counted_back
 from bot.language.context.place_on_the_list import BY_ITS_PLACE, with_its_name
+from bot.language.context.replies import is_a_verdict_given
 from bot.language.context.subject import catchwords
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.branches import OWN
@@ -26,6 +27,7 @@ from bot.language.rulebook.question import may_be_for_what_waits
 from bot.store.work import Work
 
 A_MONTH, A_YEAR = 28, 360
+NO, UNDO = "取消", "撤销"
 
 
 def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
@@ -33,6 +35,7 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
         _for_no_rule,
         _as_an_answer,
         _of_his_pause,
+        _of_his_verdict,
         _with_its_month,
         _with_its_labels,
         _with_its_branch,
@@ -91,6 +94,14 @@ def _of_his_pause(heard: Heard, listener: Listener, work: Work) -> Heard:
     later = work.reminded.later_pause(heard.speaker.account)
     words = of_his_pause(said, last, said.today if is_paused else later[0] if later else None)
     return _as_if_said(words, heard, listener)
+
+
+def _of_his_verdict(heard: Heard, listener: Listener, work: Work) -> Heard:
+    """取消, where nothing waits and he has just granted or refused a leave."""
+    incoming = heard.incoming
+    if incoming.tap or incoming.quoted or heard.text != NO or work.pending.get(str(incoming.address)):
+        return heard
+    return _as_if_said(UNDO if is_a_verdict_given(_shown_last(heard, work)) else "", heard, listener)
 
 
 def _with_its_labels(heard: Heard, listener: Listener, work: Work) -> Heard:

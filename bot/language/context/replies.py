@@ -43,6 +43,11 @@ def is_of_his_leave(shown: str) -> bool:
     return "请假" in shown and "结果会通知本人" in shown
 
 
+def is_a_verdict_given(shown: str) -> bool:
+    """On a leave."""
+    return shown.startswith(("已批准：", "未予批准："))
+
+
 def is_own_reminder(shown: str) -> bool:
     return shown.startswith("提醒已定好")
 

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from bot.domain.people import Office
 from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -43,7 +44,8 @@ def _must_he(said: Said, first: Reading) -> Reading | None:
     """22号的支委会我应该不用参加吧: of one meeting that is planned, and of no rule."""
     is_of_one = first.intent is Intent.QUERY_RULE and said.event() and said.names_a_day()
     day = said.glance(Tense.FUTURE) if is_of_one and said.says(Cue.MUST_I) else None
-    if day is None or day < said.today or "我" not in said.words:
+    is_he = "我" in said.words or ("组长" in said.words and Office.GROUP_LEADER in said.speaker.offices)
+    if day is None or day < said.today or not is_he:
         return None
     return reading(Intent.QUERY_CALENDAR, event=said.event_code(), period={"from": str(day), "to": str(day)})
 
