@@ -122,3 +122,17 @@ def test_a_length_is_what_its_figures_come_to(words: str, minutes: int) -> None:
     (study,) = read(f"昨天自学了{words}", "2026-12-17").readings
     assert study.slots["minutes"] == minutes
     assert "topic" not in study.slots
+
+
+@pytest.mark.parametrize(
+    ("text", "day"),
+    [
+        ("新年第一天上班，自学了1小时", "01-04"),
+        ("元旦后第一天上班，自学了1小时", "01-04"),
+        ("今年第二次学习请假，明天出差", "01-05"),
+        ("过年前孩子期末考，初一，周五请假", "01-08"),
+    ],
+)
+def test_what_is_counted_in_passing_names_no_day(text: str, day: str) -> None:
+    (deed,) = read(text, "2027-01-04").readings
+    assert deed.slots["date"] == f"2027-{day}"

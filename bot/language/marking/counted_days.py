@@ -21,12 +21,15 @@ _NTH = phrase(
     "(?:(?P<back>倒数)?第(?P<nth>[一二三四五1-5])|(?P<first>头一?)|(?P<last>最后一?)|那一?)"
     f"(?:个?{_WEEK}(?P<weekday>[一二三四五六日天])|个?(?P<working>工作日)|(?<!那)(?<!那一)(?P<day>天)(?!了)|[个次回](?=(?P<event>{EVENT})))"
 )
-_IS_ON_NOW = phrase(f"{EVENT}(?:了|，?我?(?:签到|[到来]了)|圆满)")
-"""今年最后一次学习，签到: a remark on today's."""
+_IN_A_YEAR = phrase("[去今明新开]年|年底")
+_ONLY_A_REMARK = phrase(
+    f"上班|{EVENT}(?:了|，?我?(?:签到|[到来]了)|圆满|.*(?:[今明后]天|下{_WEEK}|[0-9][号日]))"
+)
+"""新年第一天上班; 今年最后一次学习，签到: behind these, or beside a day, what is counted in a year names none."""
 _AT_AN_END = phrase(
     f"(?:{_MONTH}|{_YEAR}|(?P<week>上上|下下|[上这本下])个?{_WEEK})的?"
     "(?:(?P<last>最后|(?:(?<=底)|(?<=底的))那)(?P<of_the_end>[一两三])|头(?P<of_the_head>[一两三])|第一|倒数第(?P<back>[一二三]))"
-    "(?:天(?!了)|个(?P<working>工作日))"
+    "(?:天(?!了|上班)|个(?P<working>工作日))"
 )
 """本月最后两天; 上周的最后一个工作日"""
 _WEEKS_AWAY = phrase(
@@ -43,7 +46,7 @@ def mark_counted_days(text: str, marks: Marks) -> str:
     def marked(found: re.Match[str]) -> str:
         if found["event"] and marks.value(found["event"]).event is not Event.FRIDAY_STUDY:
             return found[0]
-        if "年" in found[0] and _IS_ON_NOW.match(found.string, found.end()):
+        if _IN_A_YEAR.match(found[0]) and _ONLY_A_REMARK.match(found.string, found.end()):
             return found[0]
         weekday = FRIDAY if found["event"] else weekday_of(found["weekday"]) if found["weekday"] else None
         day = _nth(found, weekday) if found.re.pattern == _NTH.pattern else _weeks_away(found, weekday)
@@ -54,7 +57,7 @@ def mark_counted_days(text: str, marks: Marks) -> str:
 
 
 def _at_an_end(found: re.Match[str], marks: Marks) -> str:
-    """One day, or from one to another. A week ends with its last working day; several days of one are left to slots/leave.py."""
+    """One day, or from one to another. A week ends with its last working day; several days of one are not counted here."""
     many = small(found["of_the_end"] or found["of_the_head"] or "1")
     from_its_end = bool(found["last"] or found["back"])
     if found["week"] and many > 1:
@@ -103,7 +106,8 @@ def _nth(found: re.Match[str], weekday: int | None) -> Day | None:
         bool(found["working"] or found["event"]),
         with_itself=True,
     )
-    return replace(_its_edge(found, at_its_end=from_its_end), then=then)
+    may_count_his_own = bool(found["year"] and found["event"]) and nth > 1  # 今年第三次学习请假了
+    return replace(_its_edge(found, at_its_end=from_its_end), then=then, worked_out=may_count_his_own)
 
 
 def _weeks_away(found: re.Match[str], weekday: int | None) -> Day:

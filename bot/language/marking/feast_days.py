@@ -37,9 +37,9 @@ _BY_ITSELF = phrase(
 )
 """The long holidays are more than a day."""
 _OF_NO_OTHER_MEANING = phrase(f"(?=正月|大年初){_FEAST}")
-_AT_NEW_YEAR, _BARE = (
-    phrase("除夕|年三十|春节|过年|正月|大年"),
-    phrase("(?<=[到至，])(?=初[一二三四五六七八九十](?:$|[，。请回上休]))"),
+_AT_NEW_YEAR = phrase("除夕|年三十|春节|过年|正月|大年")
+_BARE = phrase(
+    "(?<=[到至])(?=初[一二三四五六七八九十](?:$|[，。请休]))|(?<=[到至，])(?=初[一二三四五六七八九十](?:回来|上班))"
 )
 """除夕到初七"""
 
