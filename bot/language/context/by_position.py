@@ -32,7 +32,7 @@ _VERIFIES = phrase("通过|合格|销号|退回")
 MOST = 12
 
 
-class Picked(NamedTuple):
+class SomeOfARow(NamedTuple):
     """What is said of some that stand in a row."""
 
     found: re.Match[str]
@@ -62,13 +62,13 @@ class Picked(NamedTuple):
         )
 
 
-def picked(words: str) -> Picked | None:
+def picked(words: str) -> SomeOfARow | None:
     """第2条 by itself is a number."""
     found = _SOME_OF_THEM.fullmatch(words) if len(words) <= LONGEST else None
     if found is None or not _IS_A_STEP.search(found["deed"]) or _PICKS_AGAIN.search(found["deed"]):
         return None
     is_a_number = found["nth"] and not (found["back"] or found["roll"] or re.search(_N, found["his"] or ""))
-    return None if is_a_number or (found["side"] and not found["many"]) else Picked(found)
+    return None if is_a_number or (found["side"] and not found["many"]) else SomeOfARow(found)
 
 
 def _many(word: str) -> int:
