@@ -54,7 +54,7 @@ from bot.language.text.normalise import clean
 LEFT_AS_IT_IS = {
     Wavers.NOT_WANTED: wording.LEFT_AS_IT_WAS,
     Wavers.UNCLEAR: "没有办：没听明白是哪几条。请直接说编号，如“1号、2号……”。",
-    Wavers.WHOSE: "没有办：没听明白是哪一位的。请连姓名一起再说一遍。",
+    Wavers.WHOSE: "没有办：没听明白是谁的假。请连姓名一起再说一遍。",
     Wavers.NOT_DONE: wording.NOT_DONE_YET,
     Wavers.LATER: "好的，现在不登记。到时候再告诉我。",
     Wavers.NOT_YET: "好的，先不办，它还在待办里。定下来再告诉我。",

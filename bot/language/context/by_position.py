@@ -14,7 +14,8 @@ _PLACE = (
     f"(?:(?P<head>前|头)(?P<of_the_head>{_N}){_ONE}|(?P<tail>最?后)(?P<of_the_tail>{_N}){_ONE}|(?P<first>前者|前[面头]那{_ONE})"
     f"|(?P<last>后者|(?:后[面头]|最后)那{_ONE})|(?P<back>倒数)?第(?P<nth>{_N}){_ONE}|(?P<middle>中间的?那?一?{_ONE})"
     f"|(?P<ends>一头一尾|首尾|头尾)(?:那?两{_ONE})?|编号最(?P<size>[小大])的?(?:那一?{_ONE})?|(?P<parity>[单双奇偶])数?号的?"
-    f"|(?P<number>[0-9]{{1,3}})号(?:(?P<others>[以之]外)|(?P<side>[之以]?[前后][面头]?)(?=的))的?(?:(?P<many>{_N}){_ONE})?)"
+    f"|(?P<number>[0-9]{{1,3}})号(?:(?P<others>[以之]外)|(?P<too>及)?(?P<side>[之以]?[前后][面头]?)(?=的))的?(?:(?P<many>{_N}){_ONE})?"
+    f"|不是(?P<not_it>[0-9]{{1,3}})号的|(?P<one>[0-9]{{1,3}})号[和与、]?(?P<other>[0-9]{{1,3}})号[之中]间的?(?:那一?{_ONE})?)"
 )
 _ROLL = "(?P<roll>[0-9]{1,3}号?(?:[、和到至][0-9]{1,3}号?)+|[一-鿿]{2,3}(?:、[一-鿿]{2,3})+(?=的请?假))(?P<of_leave>的请?假)?"
 _HIS = f"(?P<his>(?:待(?:验收?|核验|复核)|我手[上里头])?的?(?:这?{_N}{_ONE})?)"
@@ -44,7 +45,7 @@ class SomeOfARow(NamedTuple):
     @property
     def goes_by_a_list(self) -> bool:
         """Nothing but their order tells them, so a list that he has just been shown has the first claim."""
-        return not any(self.found.group("roll", "his", "size", "parity", "number"))
+        return not any(self.found.group("roll", "his", "size", "parity", "number", "not_it", "one"))
 
     def in_full(self, his: Sequence[str]) -> str:
         """With their numbers or names; `his` are those that lie before him. Empty where that picks none, or all."""
@@ -68,7 +69,7 @@ def picked(words: str) -> SomeOfARow | None:
     if found is None or not _IS_A_STEP.search(found["deed"]) or _PICKS_AGAIN.search(found["deed"]):
         return None
     is_a_number = found["nth"] and not (found["back"] or found["roll"] or re.search(_N, found["his"] or ""))
-    return None if is_a_number or (found["side"] and not found["many"]) else SomeOfARow(found)
+    return None if is_a_number else SomeOfARow(found)
 
 
 def _many(word: str) -> int:
@@ -102,10 +103,14 @@ def _by_their_numbers(place: re.Match[str], row: list[str]) -> list[str]:
         return row[:1] if place["size"] == "小" else row[-1:]
     if place["parity"]:
         return [one for one in row if int(one) % 2 == (place["parity"] in "单奇")]
-    if place["number"] not in row:
-        return []
-    if place["others"]:
-        return [one for one in row if one != place["number"]]
-    at, many = row.index(place["number"]), _many(place["many"])
-    beside = row[at + 1 :][:many] if "后" in place["side"] else row[:at][-many:]
-    return beside if len(beside) == many else []
+    named = [one for one in place.group("number", "not_it", "one", "other") if one]
+    if not set(named) <= set(row):
+        return []  # it may be a day
+    if place["one"]:
+        return row[row.index(named[0]) + 1 : row.index(named[1])]
+    if not place["side"]:
+        return [one for one in row if one not in named]
+    away = row if "后" in place["side"] else row[::-1]
+    beside = away[away.index(named[0]) + (not place["too"]) :]
+    many = _many(place["many"]) if place["many"] else len(beside)
+    return sorted(beside[:many], key=int) if len(beside) >= many else []

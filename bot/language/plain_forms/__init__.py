@@ -13,6 +13,7 @@ from bot.language.plain_forms.hours import with_its_half_of_the_day, with_whole_
 from bot.language.plain_forms.more_time import with_one_term
 from bot.language.plain_forms.not_signed import there_all_the_same
 from bot.language.plain_forms.on_behalf import with_whose_it_is
+from bot.language.plain_forms.relations import with_the_one_meant
 from bot.language.plain_forms.sums import with_one_length
 from bot.language.plain_forms.talk import without_what_it_was_about
 from bot.language.plain_forms.titles import with_its_title_quoted
@@ -30,6 +31,7 @@ _OF_A_BRANCHS_LIFE = (
     with_its_title_quoted,
     with_whole_times,
     with_one_length,
+    with_the_one_meant,
     with_whose_it_is,
     with_the_same_session,
     without_what_it_was_about,
