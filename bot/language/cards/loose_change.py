@@ -25,41 +25,41 @@ _DO_IT = "(?:[交报开上学办]|报送|上报|截止)?"
 
 _WHEN = phrase(
     f"{_WELL}(?:时间|日期|日子|期限|截止(?:时间|日期)?)?{_WELL}(?P<set>{_SET})?(?=[^之前])"
-    f"(?P<day>{DAY})?(?P<hour>(?:{PART}|{TIME})*)(?P<by>之?前)?{_DO_IT}(?(set){_END}|{_RATHER})"
+    f"(?P<day>{DAY})?(?P<hour>(?:{PART}|{TIME})*)(?P<by>之?前)?(?P<do>{_DO_IT})(?(set){_END}|{_RATHER})"
 )
 _SHIFTED = phrase(f"{_WELL}(?P<shift>(?:往后(?=顺延))?{SHIFT}){_DO_IT}{_END}")
 _ITS_DAY = phrase(f"(?P<day>{DAY})(?P<hour>(?:{PART}|{TIME})*)")
 
-_TO = f"(?P<it>(?:{NAME}[、和]?)+|(?:组织|宣传|纪检)委员)"
+_TO = f"(?P<it>(?:{NAME}[、和]?)+)"
+_RATHER_TO = "(?:[单光只]独?(?:发给?|通知|告诉)|(?<=还是)(?:发给?|通知|[跟和]))"
 _TELL = f"(?:[说讲](?:一|{NUMBER})?[声下]?)"
 _OF_A_MEETING = frozenset({Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.LOG_MEETING})
 _IN_OTHER_WORDS = tuple(
     (frozenset(deeds), phrase(f"{_WELL}(?:{words}){_END}"), plainly)
     for deeds, words, plainly in (
         (_OF_A_MEETING, f"(?:地[点方])?(?:{_SET}|在|去)(?P<it>{A_PLACE}){_DO_IT}", "地点改成{}"),
-        (
-            _OF_A_MEETING,
-            f"(?:地[点方]|房间)?[改换挪调][到在去](?P<it>(?=.[吧呗嘛。]|.$){NUMBER})",
-            "房间改成{}",
-        ),
         ({Intent.LOG_MEETING, Intent.PLAN_MEETING}, f"[记写算弄搞][成作](?P<it>{EVENT})", "改成{}"),
         ({Intent.LOG_MEETING}, f"请假的?人?(?:[改换][成为]?|是)(?P<it>{NAME})", "说错了，是{}请假"),
         ({Intent.LOG_MEETING}, f"是?(?P<it>{NAME})请的假", "说错了，是{}请假"),
-        ({Intent.NOTIFY}, f"(?:[单光只]独?(?:发给?|通知|告诉)|(?<=还是)(?:发给?|通知)){_TO}", "发给{}"),
-        ({Intent.NOTIFY}, f"(?<=还是)[跟和]{_TO}{_TELL}", "发给{}"),
+        ({Intent.NOTIFY}, f"{_RATHER_TO}{_TO}{_TELL}?", "只发给{}"),
+        ({Intent.NOTIFY}, f"{_RATHER_TO}(?P<it>(?:组织|宣传|纪检)委员){_TELL}?", "发给{}"),
         ({Intent.NOTIFY}, f"(?:也|顺便|再)[跟和给]{_TO}也?{_TELL}", "也发给{}"),
         ({Intent.ADD_FINDING}, "再?[加补添]上(?P<it>(?:缺|没有?|无|未)[^，。]{2,12}?)", "补充一下，{}"),
         ({Intent.ADD_FINDING}, f"支部(?:[改换][成为]?|是)(?P<it>第?{NUMBER})", "改成{}支部"),
         ({Intent.ADD_FINDING}, "(?<=要不)改成(?P<it>[一-鿿]{0,10}[不未缺没无][一-鿿]{1,8}?)", "问题改成{}"),
-        ({Intent.NOTIFY}, "(?P<it>还[要得](?![发通告提确改])[一-鿿]{3,12}?)", "再加一句：{}"),
+        (
+            {Intent.NOTIFY},
+            "(?P<it>还[要得](?![发通告提确改我等]|.*(?:啥|什么|多久|[吗么不没]$))[一-鿿]{3,12}?)",
+            "再加一句：{}",
+        ),
         ({Intent.LOG_DUES}, f"(?:除了|[就只还]差)(?P<it>(?:{NAME}[、和]?)+)", "{}还没交"),
     )
 )
 _ANOTHER_LECTURER = phrase(
     f"{_WELL}(?:(?:讲课的?)?人[改换][成为]?(?P<it>{NAME})|{NAME}(?:没空|有事|[来讲去]不了|要?出差了?|要?开庭)，[让由换]?(?P<he>{NAME})(?:顶上?|替[他她]?|来))讲?{_END}"
 )
-_FEWEST_OF_A_ROOM = 3
-"""Digits: 改到24吧 is a day."""
+_ANOTHER_ROOM = phrase(f"{_WELL}(?:地[点方]|房间)?[改换挪调][到在去](?P<it>[1-9][0-9]{{2,3}}){_END}")
+"""改到24吧 is a day."""
 
 
 def in_plain_words(said: Said, card: Reading, marked: Marked) -> str:
@@ -78,12 +78,11 @@ def shifts_it(said: Said) -> bool:
 def _another_fact(said: Said, card: Reading) -> Iterator[str]:
     if "lecturer" in card.slots and (found := _ANOTHER_LECTURER.fullmatch(said.text)):
         yield f"主讲改成{said.marks.plain(found['it'] or found['he'])}"
+    if card.intent in _OF_A_MEETING and (found := _ANOTHER_ROOM.fullmatch(said.words)):
+        yield f"房间改成{found['it']}"
     for deeds, words, plainly in _IN_OTHER_WORDS:
         if card.intent in deeds and (found := words.fullmatch(said.text)):
-            it = said.marks.plain(found["it"])
-            if plainly.startswith("房间") and not (it.isdigit() and len(it) >= _FEWEST_OF_A_ROOM):
-                continue
-            yield "只" * (plainly.startswith("发") and bool(said.known())) + plainly.format(it)
+            yield plainly.format(said.marks.plain(found["it"]))
 
 
 def _another_time(said: Said, card: Reading, marked: Marked) -> str:
@@ -94,8 +93,10 @@ def _another_time(said: Said, card: Reading, marked: Marked) -> str:
     if WORDS in card.slots:
         by = "前" if when and when["by"] else ""
         return _in_its_words(marked(card.slots[WORDS]), days, day, hour, by) if days or day or hour else ""
-    if card.intent is Intent.CANCEL_MEETING and "date" in card.slots and (days or day or hour):
-        return f"改到{day or _later(date.fromisoformat(card.slots['date']), days)}{hour}"
+    if card.intent is Intent.CANCEL_MEETING:
+        # a day alone may tell which meeting he means, or when he will decide
+        is_moved = "date" in card.slots and (days or (when and (when["set"] or when["do"]) and (day or hour)))
+        return f"改到{day or _later(date.fromisoformat(card.slots['date']), days)}{hour}" if is_moved else ""
     if shifted:
         return said.marks.plain(shifted["shift"]).replace("往后顺延", "顺延")
     is_of_one_day = card.intent in _OF_A_MEETING | {Intent.LOG_ACTIVITY}

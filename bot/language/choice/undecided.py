@@ -94,7 +94,7 @@ _IS_NO = (Intent.REFUSE, Intent.RETURN_ITEM)
 
 
 def how_far(said: Said, deed: Intent) -> Decided:
-    if deed not in _ITS_WORD.keys() | _IS_AHEAD.keys() or len(said.text) > LONGEST:
+    if (deed not in _ITS_WORD and deed not in _IS_AHEAD) or len(said.text) > LONGEST:
         return Decided.FULLY
     ahead = _IS_AHEAD[deed].search(said.words) if deed in _IS_AHEAD and not is_of_several(said) else None
     if ahead and not _IS_SETTLED.search(said.words.replace(ahead[0], "")):

@@ -18,6 +18,7 @@ _SO_MANY_FROM_IT = phrase(
 )
 _ASKED_FOR_ANOTHER = phrase(f"{NAME}[帮替代给]({NAME})请的假")
 _ALL_BUT_THEM = phrase(f"^({NAME}(?:[、和]?{NAME})*)[以之]外的(?:请?假)?(?=都|全)")
+_AFTERWARDS = phrase("补|[请过]了|请过|忘")
 MOST_IN_A_ROW = 8
 
 
@@ -47,5 +48,6 @@ def _counted(said: Said, found: re.Match[str], then: Counted) -> str:
     day = said.marks.value(found["day"])
     if day.then or (found["event"] and said.marks.value(found["event"]).event is not Event.FRIDAY_STUDY):
         return ""
-    on = replace(day, then=then).on(said.today, Tense.FUTURE, said.calendar)
-    return said.mark_of(on, worked_out=True) if on and not re.search("[了补]", said.words) else ""
+    tense = Tense.PAST if _AFTERWARDS.search(said.words) else Tense.FUTURE
+    on = replace(day, then=then).on(said.today, tense, said.calendar)
+    return said.mark_of(on, worked_out=True) if on else ""
