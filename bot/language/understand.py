@@ -55,6 +55,7 @@ from bot.language.pasted.reading import MAY_BE_PASTED, Pasted, as_pasted, withou
 from bot.language.phrase import phrase
 from bot.language.plain_forms import in_plain_forms
 from bot.language.plain_forms.headed_lists import with_their_heads_last
+from bot.language.plain_forms.in_parts import with_one_count
 from bot.language.plain_forms.likewise import each_in_full
 from bot.language.pruning.abridging import abridged, for_a_card
 from bot.language.pruning.in_the_end import in_the_end
@@ -66,7 +67,6 @@ from bot.language.slots.desk import documents
 from bot.language.slots.fault_sheet import as_a_sheet
 from bot.language.slots.fills import fill
 from bot.language.slots.findings import findings, lists_findings, rates_a_fault
-from bot.language.slots.in_parts import added_up
 from bot.language.slots.materials import cited, link_in, names_material, of_material
 from bot.language.slots.revoking import names_what_goes
 from bot.language.slots.telling import with_notice
@@ -195,6 +195,7 @@ class Reader:
             lambda part: self.whole(part, speaker, at),
             lambda part: for_a_card(self.read(part, speaker, at)),
             self._names,
+            partial(self._roster.members, speaker.branch, at.date()),
         ).read(text)
         found = of_its_kind(
             self.marked(text, speaker, at), as_described(self.marked(text, speaker, at), found)
@@ -248,7 +249,8 @@ class Reader:
             return Understanding((done,))
         if forwarded(plain) or self._is_for_a_colleague(text):
             return Understanding((Reading(Intent.OTHER),))
-        whole = added_up(with_its_pauses(self._marked(plain, speaker, at, marks)))
+        members = partial(self._roster.members, speaker.branch, at.date())
+        whole = with_one_count(with_its_pauses(self._marked(plain, speaker, at, marks)), members)
         again = partial(self._read, speaker=speaker, at=at, marks=marks, is_part=True)
         as_said = self._as_said(whole, plain)
         if not is_part and (rows := row_by_row(whole, as_said, again)):

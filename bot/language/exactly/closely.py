@@ -4,6 +4,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
 from bot.domain.activity import Event
+from bot.domain.people import Person
 from bot.language.choice.offering import shall_i
 from bot.language.exactly.arrived import of_notices, whether_it_arrived
 from bot.language.exactly.as_dictated import as_dictated
@@ -25,6 +26,7 @@ from bot.language.exactly.no_such_branch import of_no_such_branch
 from bot.language.exactly.not_his_own import MAY_BE_FOR_OTHERS, not_his_own
 from bot.language.exactly.not_kept import may_be_of_nothing_kept, of_nothing_kept
 from bot.language.exactly.not_to_tell import NOT_TOLD, wants_nobody_told
+from bot.language.exactly.of_a_band import of_a_band
 from bot.language.exactly.one_duty import of_one_duty
 from bot.language.exactly.order_to_tell import MAY_BE_AN_ORDER
 from bot.language.exactly.our_words import what_a_word_means
@@ -45,6 +47,7 @@ from bot.language.exactly.whole_notice import MAY_TELL_ALL, with_all_that_is_tol
 from bot.language.exactly.word_of_mouth import only_by_word_of_mouth
 from bot.language.exactly.worded import may_be_worded, worded
 from bot.language.intents import WRITES, Asked, Intent, PartSaid, Reading, Sure, Understanding
+from bot.language.marking.bands import MAY_NAME_A_BAND
 from bot.language.marking.mood import asks, forwarded
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TAKES_BACK
@@ -73,8 +76,16 @@ class Closely:
     whole: Callable[[str], Said]
     plainly: Read
     names: Sequence[str]
+    members: Callable[[], Sequence[Person]]
 
     def read(self, text: str) -> Understanding:
+        if MAY_NAME_A_BAND.search(text) and (
+            theirs := of_a_band(self.marked(text), self.members, self._in_full)
+        ):
+            return theirs
+        return self._in_full(text)
+
+    def _in_full(self, text: str) -> Understanding:
         usual = self._as_told(text)
         if MAY_BE_A_REMINDER.search(text):
             usual = plain_reminder(self.marked(text), usual)

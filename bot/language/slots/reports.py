@@ -159,7 +159,7 @@ def _whose(said: Said) -> str | None:
     return said.part(_WITH_ANOTHER.sub("", said.text)).branch_name(default=False)
 
 
-_A_GROUP = phrase(f"(?<![人成])({NUMBER})党?小?组：?(?:的人)?(?:[全都到]|就?差|{NAME})")
+_A_GROUP = phrase(f"(?<![人成])({NUMBER})党?小?组：?(?:的人)?(?:[全都到]|就?差|负责|{NAME})")
 
 
 def _counts_by_groups(said: Said, event: str | None) -> bool:
