@@ -39,6 +39,8 @@ def send_document(message: Message, work: Work) -> Reply:
     name = str(message.slots.get("document", ""))
     if name == "code":
         return _code(message, work)
+    if name == "attendance" and (days := period_of(message)) and days[0] == days[1] > message.today:
+        name = "sign_in"  # the sheet that is signed there
     if name not in FORMS:
         return Reply(_these())
     wanted = _wanted(message, work, name)

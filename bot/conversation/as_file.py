@@ -57,6 +57,9 @@ def as_file(message: Message, understanding: Understanding, work: Work) -> Under
     )
     if not named and last is not None and last.slots.get("what") == "duty_report":
         document = "duty_report"  # its draft was offered
+    if not named and last is not None and last.slots.get("duty") == "attendance":
+        of_it = {name: last.slots[name] for name in ("branch", "period") if name in last.slots}
+        return Understanding((Reading(Intent.EXPORT, {**of_it, **reading.slots, "document": "attendance"}),))
     if document == "duties" and not named and last is not None and not _is_of_meetings(last):
         return understanding  # the table of meetings would be another answer
     if document is None:

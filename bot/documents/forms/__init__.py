@@ -35,6 +35,7 @@ FORMS: Mapping[str, Form] = {
     "sign_in": Form("签到表", "forms.sign_in"),
     "ledger": Form("组织生活台账", "forms.ledger"),
     "friday_study": Form("周五学习日登记表", "forms.friday_study"),
+    "attendance": Form("考勤表", "forms.attendance"),
     "hours": Form("学时登记表", "forms.study_hours"),
     "findings": Form("问题清单", "forms.findings", together=True),
     "rectification": Form("整改台账", "forms.rectification", together=True),

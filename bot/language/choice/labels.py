@@ -49,7 +49,7 @@ _DOCUMENTS = {
     "score_sheet": "考核评分表", "terms": "换届台账", "cadres": "党务干部登记表", "roster": "党员花名册", "dues": "党费收缴登记表",
     "services": "志愿服务登记表", "room": "八有检查表", "talks": "谈心谈话登记表",
     "application": "星级申报表", "duty_report": "述职报告", "ballot": "述职测评表", "code": "签到码", "inspection_notice": "检查通知", "bulletin": "检查通报",
-    "quarter_end": "季末材料",
+    "quarter_end": "季末材料", "attendance": "考勤表",
 }  # fmt: skip
 _ACTIVITIES = {
     "volunteering": "志愿服务", "paired_building": "结对共建", "pioneer_pledge": "先锋承诺", "training": "培训", "micro_lecture": "微党课",

@@ -108,6 +108,8 @@ def how_often_each_came(said: Said, read: Understanding) -> Understanding | None
         return None
     if not {one.intent for one in read.readings} <= _LOOKING_UP:
         return None
+    if read.readings[0].slots.get("document") == "attendance":
+        return None
     slots = read.readings[0].slots
     return Understanding(
         (

@@ -152,6 +152,7 @@ def of_those_he_oversees(said: Said, understanding: Understanding) -> Understand
         and len(branches) == 1
         and _TURNOUT.search(words)
         and first.intent not in WRITES - {Intent.NOTIFY}
+        and first.slots.get("document") != "attendance"
     ):
         if _WHY_ITS_PLACE.search(words):
             return Understanding((reading(Intent.QUERY_STANDING, branch=branches[0], detail="why"),))

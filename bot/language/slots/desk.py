@@ -62,7 +62,13 @@ def _where_it_is_asked(said: Said) -> Said:
     return said
 
 
+_NO_LAST_DAY = phrase(f"^(?!.*[到至]).*{DAY}[以之]后|除了?{DAY}")
+"""下周一以后别提醒: how long is asked."""
+
+
 def _until(said: Said) -> object:
+    if said.has(_NO_LAST_DAY):
+        return None
     found = _UNTIL_END.search(said.text)
     if found is not None:
         return said.resolve(said.marks.value(found[1]), Tense.FUTURE)
@@ -94,6 +100,12 @@ _DOCUMENTS = (
         "friday_study",
         phrase(
             "周五学习日?(?:的)?(?:登记|情况|记录)(?:表|册|台账)|学习日?的?(?:参学率|[考出]勤)[^，。]{0,4}表"
+        ),
+    ),
+    (
+        "attendance",
+        phrase(
+            "[考出]勤(?:情况|记录)?的?(?:登记|统计|汇总|明细)?(?:表|册|台账)|[考出]勤(?:明细|汇总|(?=(?:情况|记录)?[导下发给]))|(?<![我人]的)[考出]勤(?:情况|记录)?$"
         ),
     ),
     ("hours", phrase("学时(?:的)?(?:登记|情况|统计|汇总)?(?:表|册|台账)")),
