@@ -206,11 +206,11 @@ def _if_items(message: Message, facts: BranchYear) -> list[str]:
 
 
 def _chosen(message: Message, items: list[Item]) -> list[Item]:
-    """The numbers said, as they stand in the list of open problems; all of them without a number."""
+    """The numbers said, as they stand in the list of open problems; all of them without such a number."""
     said = [str(number) for number in message.slots.get("items", ())]
     by_number = [item for item in items if item.number in said]
     by_place = [item for place, item in enumerate(items, 1) if str(place) in said]
-    return by_number or by_place or ([] if said else items)
+    return by_number or by_place or items
 
 
 def _outlook(end: Outlook) -> str:

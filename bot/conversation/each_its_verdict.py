@@ -1,14 +1,15 @@
 """Several verdicts in one message, where they are not read so otherwise: all on one card [decision 105]."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
-from bot.affairs import decisions, leave_requests
+from bot.affairs import decisions, leave_requests, problems
 from bot.affairs.decisions import Matter
 from bot.conversation.card_of_a_step import number_on
 from bot.conversation.for_others import shown_first
 from bot.conversation.read_anew import AsUsual, is_his_own, plainly_read
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
+from bot.domain.case import Stage
 from bot.language.context.each_its_verdict import (
     EXTENSION,
     LEAVE,
@@ -18,6 +19,7 @@ from bot.language.context.each_its_verdict import (
     begins_with_one,
     each_its_verdict,
     has_yes_and_no,
+    is_spoken_of,
     may_rule,
 )
 from bot.language.context.verdicts import Verdict
@@ -35,6 +37,7 @@ def of_each_request(message: Message, as_usual: AsUsual, work: Work) -> tuple[Pa
     words = clean(message.text)
     may_be = (message.sender.offices or message.sender.roles) and is_his_own(message) and may_rule(words)
     waiting = list(_waiting(message, work)) if may_be else []
+    waiting += _others_that_he_names(message, waiting, work) if may_be and message.sender.roles else []
     if len(waiting) < 2 or len({one.number or one.text for one in waiting}) < len(waiting):
         return ()
     shown = shown_last(message, work)
@@ -88,6 +91,24 @@ def _waiting(message: Message, work: Work) -> Iterator[Awaiting]:
             yield Awaiting(VERIFICATION, item.number, item.problem, item.branch)
         elif each.matter is Matter.EXTENSION and asked is not None:
             yield Awaiting(EXTENSION, item.number, item.problem, item.branch, asked.until)
+
+
+def _others_that_he_names(message: Message, his: Sequence[Awaiting], work: Work) -> list[Awaiting]:
+    """They wait for somebody else: the handler tells whether he may, and the rest of his words is not lost."""
+    said = message.reader.marked(message.text, message.sender, message.at)
+    others = (
+        Awaiting(
+            VERIFICATION if one.request is None else EXTENSION,
+            one.item.number,
+            one.item.problem,
+            one.item.branch,
+            one.request.until if one.request else None,
+        )
+        for one in problems.visible(work, message.sender)
+        if one.open and (one.stage is Stage.SUBMITTED or one.request is not None)
+    )
+    kinds = {one.kind for one in his}
+    return [one for one in others if one.kind not in kinds and is_spoken_of(one, said)]
 
 
 def _as_a_reading(ruled: Ruled) -> Reading:

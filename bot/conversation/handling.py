@@ -105,14 +105,10 @@ def own_matter(
     if not parts and (step := by_the_list(message, understanding, work)):
         parts = (step,)
     usual = partial(_as_usual, message, understanding, parts, work)
-    parts = (
-        and_what_is_tacked_on(as_said, usual, work)
-        or of_those_described(as_said, usual, work)
-        or of_each_request(as_said, usual, work)
-        or of_the_listed(as_said, usual, work)
-        or parts
-    )
-    for second_look in (sentence_by_sentence, with_its_account, point_by_point):
+    first = and_what_is_tacked_on(as_said, usual, work) or of_those_described(as_said, usual, work)
+    ruled = () if first else of_each_request(as_said, usual, work)
+    parts = first or ruled or of_the_listed(as_said, usual, work) or parts
+    for second_look in () if ruled[1:] else (sentence_by_sentence, with_its_account, point_by_point):
         parts = second_look(as_said, partial(_as_usual, message, understanding, parts, work), work) or parts
     matters = [one for part in parts for one in _each(message.about(part), part.understanding.readings)]
     if not may_write and not all(route_of(one, one.reading).reads for one in matters):

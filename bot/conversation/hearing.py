@@ -61,8 +61,9 @@ from bot.language.slots.changes import came
 from bot.language.slots.fault_sheet import may_be_a_sheet
 from bot.language.slots.whose_leave import is_himself
 from bot.language.text.commands import binding
+from bot.language.text.next_question import may_go_on
 from bot.language.text.normalise import clean
-from bot.language.text.same_question import as_it_is_known, may_go_on
+from bot.language.text.same_question import as_it_is_known
 from bot.language.understand import Reader, alike
 
 _SOUND_LIKE_A_TOPIC = frozenset({Intent.QUERY_RULE, Intent.QUERY_CALENDAR})

@@ -26,7 +26,7 @@ from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
-from bot.language.text import same_question
+from bot.language.text import next_question
 from bot.language.text.normalise import clean
 from bot.language.understand import Reader
 from bot.store.pendings import Beside, Pending
@@ -209,8 +209,8 @@ def asked_last(message: Message, work: Work) -> Reading | None:
 
 def in_full(message: Message, work: Work) -> str:
     """A few words that go on with the question just before them, as a whole one; else empty."""
-    last = just_before(message, work) if same_question.may_go_on(message.text) else None
-    return same_question.in_full(message.text, last.question) if last is not None else ""
+    last = just_before(message, work) if next_question.may_go_on(message.text) else None
+    return next_question.in_full(message.text, last.question) if last is not None else ""
 
 
 def just_before(message: Message, work: Work) -> Pending | None:

@@ -17,8 +17,9 @@ from bot.domain.case import TAKEN_BACK_WITHIN, Action, Case
 from bot.domain.refusal import RecordedSince
 from bot.language.cards import notes
 from bot.language.context.pointing import denied, may_be_problems, to_take_back, withdraws_an_objection
+from bot.language.context.stretches import why
 from bot.language.context.verdicts import Verdict, last_day_named, reason, verdict, without_hesitation
-from bot.language.intents import SHOWN_FIRST, Intent, Reading, Understanding
+from bot.language.intents import SHOWN_FIRST, WRITES, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
@@ -63,6 +64,8 @@ def put_right(message: Message, alone: Understanding, said: Said, work: Work) ->
         return Understanding((objection,))
     if said.says(Cue.TAKES_BACK) and (undone := _by_its_number(message, said, work)):
         return Understanding((undone,))
+    if with_a_reason := _why_he_sent_it_back(message, alone, said, work):
+        return Understanding((with_a_reason,))
     may_be = said.says(Cue.SLIPPED) or said.says(Cue.ON_SECOND_THOUGHTS) or notes.dictated(said, "")
     sends_back = alone.readings[0].intent is Intent.RETURN_ITEM and len(alone.readings) == 1
     case = _just_taken(message, work) if may_be or sends_back else None
@@ -84,6 +87,20 @@ def put_right(message: Message, alone: Understanding, said: Said, work: Work) ->
         or _the_other_way(said, case, others)
     )
     return Understanding((meant,)) if meant is not None else None
+
+
+def _why_he_sent_it_back(message: Message, alone: Understanding, said: Said, work: Work) -> Reading | None:
+    """6号退回 ‖ 登记簿还是缺页: no new problem; nor is 让他们下周二前补齐 a reminder."""
+    case = _just_taken(message, work) if message.sender.roles and not said.asks else None
+    if case is None or case.steps[-1].action is not Action.RETURN or notes.dictated(said, ""):
+        return None
+    if (
+        any(one.intent in WRITES - {Intent.ADD_FINDING, Intent.NOTIFY} for one in alone.readings)
+        and not alone.asked
+    ):
+        return None
+    note = notes.with_what_is_wanted(said, why(case.steps[-1].note), case.item.problem)
+    return _instead(case, Action.RETURN, case, note=note) if note else None
 
 
 def _of_the_same_message(last: Case, said: Said, work: Work) -> Case:

@@ -1,6 +1,6 @@
 """公务的批，家事的不批; 前两个同意: the requests that are so described, all on one card [decision 170]."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from itertools import dropwhile
 
 from bot import wording
@@ -16,7 +16,13 @@ from bot.conversation.waiting import waits
 from bot.conversation.which_request import CHOSEN
 from bot.language.context import rulings
 from bot.language.context.verdicts import Verdict
-from bot.language.context.which_leaves import AskedFor, may_sort_them, sorted_out, tells_which
+from bot.language.context.which_leaves import (
+    AskedFor,
+    may_sort_them,
+    refuses_by_a_particular,
+    sorted_out,
+    tells_which,
+)
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import reading
@@ -35,6 +41,8 @@ def of_those_described(message: Message, as_usual: AsUsual, work: Work) -> tuple
     if verdicts is None or any(one.intent is Intent.LEAVE for one in usual):
         return ()
     meant = {one: _DEEDS[verdicts[one]] for one in waiting if verdicts.get(one) in _DEEDS}
+    if unclear := _not_told_apart(message, meant):
+        return (PartSaid(message.text, noted(unclear)),)
     is_exact = len(usual) == 1 and {"name", "date"} <= set(usual[0].slots) and len(meant) == 1
     if is_exact or meant == _decided_by(usual, waiting):
         return ()
@@ -42,6 +50,20 @@ def of_those_described(message: Message, as_usual: AsUsual, work: Work) -> tuple
         return () if verdicts else (PartSaid(message.text, noted(_none_is_so(waiting))),)
     return tuple(
         PartSaid(one.person.name, Understanding((_as_a_reading(one, deed),))) for one, deed in meant.items()
+    )
+
+
+def _not_told_apart(message: Message, meant: Mapping[AskedFor, Intent]) -> str:
+    said = message.reader.marked(message.text, message.sender, message.at)
+    word, kind = refuses_by_a_particular(said) or ("", None)
+    refused = [
+        one.person.name for one, deed in meant.items() if deed is Intent.REFUSE and one.leave.reason is kind
+    ]
+    if kind is None or len(set(refused)) < 2:
+        return ""
+    return (
+        f"还没有办：请假只记事由的类别，我分不出“{word}”的是哪位。因{wording.REASON_NAMES[kind]}请假的有{wording.listed(refused)}，"
+        f"请说名字，如“不同意{refused[0]}请假”。"
     )
 
 
@@ -100,6 +122,8 @@ def _decided_by(readings: Sequence[Reading], waiting: Sequence[AskedFor]) -> dic
             if name in (None, "all", one.person.name)
             if day is None or str(one.leave.start) <= day <= str(one.leave.end)
         ]
+        if any(found.get(one, read.intent) is not read.intent for one in fits):
+            return {}  # granted with all, and refused by name
         found |= dict.fromkeys(fits if name == "all" or len(fits) == 1 else (), read.intent)
     return found
 

@@ -232,11 +232,7 @@ def a_day_after_all(message: Message, alone: Understanding, said: Said, work: Wo
     """20号来不及，能不能宽限几天: no problem of his has that number, so it is the term."""
     (first, *others) = alone.readings or (Reading(Intent.OTHER),)
     number = first.slots.get("item") if first.intent is Intent.EXTEND_ITEM and not others else None
-    if (
-        not isinstance(number, int)
-        or {"until", "days"} & set(first.slots)
-        or not said.says(ProblemCue.NOT_BY_THAT_DAY)
-    ):
+    if not isinstance(number, int) or "until" in first.slots or not said.says(ProblemCue.NOT_BY_THAT_DAY):
         return None
     cases = work.cases.of_branch(message.sender.branch)
     is_due = any(
@@ -245,6 +241,8 @@ def a_day_after_all(message: Message, alone: Understanding, said: Said, work: Wo
     if not is_due or any(case.item.number == str(number) for case in cases):
         return None
     rest = {name: value for name, value in first.slots.items() if name not in ("item", "note")}
+    if len(its := named(message, said, work)) == 1:
+        rest = {**first.slots, "item": {"number": its[0].item.number, "guessed": True}}
     return Understanding((shown_first(Reading(first.intent, rest)),))
 
 

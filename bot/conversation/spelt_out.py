@@ -4,6 +4,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 from bot import wording
+from bot.affairs import problems
 from bot.affairs.study import is_study_day
 from bot.conversation.hearing import Heard, Listener, Sense
 from bot.conversation.last_exchange import FRESH
@@ -12,18 +13,22 @@ from bot.conversation.waiting import waits
 from bot.conversation.while_asked import is_a_fresh_question
 from bot.domain import permissions
 from bot.domain.activity import Event, State
+from bot.domain.case import Stage
 from bot.language.cards.no_answer_yet import MAY_BE_ROUNDABOUT, bare_answer, is_the_reason
 from bot.language.context import by_the_card, exempt, near_it, whole_house
+from bot.language.context.asked_for_him import MAY_BE_FOR_HIM, as_his_question
+from bot.language.context.bare_numbers import BEFORE_A_VERDICT, with_their_signs
 from bot.language.context.his_pause import MAY_BE_OF_A_PAUSE, of_his_pause
 from bot.language.context.last_but_one import MAY_COUNT_BACK, counted_back
 from bot.language.context.place_on_the_list import BY_ITS_PLACE, with_its_name
 from bot.language.context.replies import is_a_verdict_given
 from bot.language.context.subject import catchwords
-from bot.language.intents import Intent, Understanding
+from bot.language.intents import WRITES, Intent, Understanding
 from bot.language.marking.branches import OWN
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said
 from bot.language.rulebook.question import may_be_for_what_waits
+from bot.language.text.normalise import clean
 from bot.store.work import Work
 
 A_MONTH, A_YEAR = 28, 360
@@ -34,6 +39,8 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
     for way in (
         _for_no_rule,
         _as_an_answer,
+        _of_who_has_it,
+        _with_their_signs,
         _of_his_pause,
         _of_his_verdict,
         _with_its_month,
@@ -82,6 +89,28 @@ def _as_an_answer(heard: Heard, listener: Listener, work: Work) -> Heard:
     said = listener.reader(heard.roster).marked(heard.text, heard.speaker, incoming.at)
     words = bare_answer(said, waits(question))
     return _as_if_said(words, heard, listener)
+
+
+def _of_who_has_it(heard: Heard, listener: Listener, _work: Work) -> Heard:
+    """A question that he passes on for a colleague [decision 203]."""
+    if heard.speaker is None or not MAY_BE_FOR_HIM.search(heard.text):
+        return heard
+    said = listener.reader(heard.roster).marked(heard.text, heard.speaker, heard.incoming.at)
+    his = _as_if_said(as_his_question(said), heard, listener)
+    return his if WRITES.isdisjoint(one.intent for one in his.sense.understanding.readings) else heard
+
+
+def _with_their_signs(heard: Heard, listener: Listener, work: Work) -> Heard:
+    """Where something waits, a bare number may be a choice."""
+    incoming, by, words = heard.incoming, heard.speaker, heard.text
+    if by is None or not by.roles or incoming.tap or not BEFORE_A_VERDICT.search(clean(words)):
+        return heard
+    cases = problems.visible(work, by)
+    numbers = {one.item.number for one in cases if one.stage is Stage.SUBMITTED or one.request is not None}
+    is_by_place = [*work.cases.shown(str(incoming.address), incoming.at - FRESH)]
+    if work.pending.get(str(incoming.address)) or not all(map(str.isdigit, is_by_place)):
+        return heard
+    return _as_if_said(with_their_signs(clean(words), numbers), heard, listener)
 
 
 def _of_his_pause(heard: Heard, listener: Listener, work: Work) -> Heard:

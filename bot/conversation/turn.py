@@ -145,7 +145,9 @@ class Dialogue:
             raise MustWrite
         if left is not None:
             unanswered.drop(left, message, work)
-        reply = self._reply(heard, message, work, may_write=may_write)
+        reply = open_question.taken_for_done(message, work) or open_question.with_what_waits(
+            message, heard.sense.understanding, self._reply(heard, message, work, may_write=may_write), work
+        )
         if left is not None:
             return unanswered.with_word_of(left, message, reply)
         if lapsed is None:

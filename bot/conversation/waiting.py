@@ -240,6 +240,16 @@ def keeps_waiting(pending: Pending, *, may_reword: bool = False) -> str:
     return f"“{pending.shown}”{undone}，等您确认：没有错请回复“确认”，要改请直接说，不要了请回复“取消”。"
 
 
+def is_named(card: Pending, reply: Reply) -> bool:
+    title = f"“{card.shown}”"
+    return title in reply.text
+
+
+def not_yet_in_it(card: Pending) -> str:
+    """It asks for nothing, so that a 好的 only takes note of the answer before it."""
+    return f"刚才的“{card.shown}”{_undone(card)}，不在其中；要办请回复那张卡片。"
+
+
 def on_hold(card: Pending) -> str:
     return f"“{card.shown}”{_undone(card)}，等您确认，不着急：要办时回复“确认”，不要了请回复“取消”。"
 

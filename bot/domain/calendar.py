@@ -51,9 +51,12 @@ class WorkCalendar:
         return day
 
     def add_workdays(self, day: date, count: int) -> date:
-        """The `count`-th working day after `day`."""
-        for _ in range(count):
-            day = self.next_workday(day + timedelta(days=1))
+        """The `count`-th working day after `day`; before it, for a count below nought."""
+        step = timedelta(days=1 if count > 0 else -1)
+        for _ in range(abs(count)):
+            day += step
+            while not self.is_workday(day):
+                day += step
         return day
 
     def last_workday(self, first: date, last: date) -> date | None:

@@ -1,6 +1,7 @@
 """What is said with a step in a problem, put right: 再加一句…, 情况写：…, 理由改成…, 不是昨天是今天."""
 
 from bot.language.cards.card_words import with_the_right_words
+from bot.language.marking.marks import BRANCH, ITEM
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.secrecy import without_numbers
@@ -39,3 +40,17 @@ def corrected(said: Said, note: str) -> str:
 
 def _plain(words: str) -> str:
     return without_numbers(words).strip("，。：“” ").rstrip("吧啊哈呀")
+
+
+TELLS_A_FAULT = phrase("[没缺未少错]|不[全齐清对够]|涂改")
+_WHAT_THEY_ARE_TO_DO = phrase("[让叫要请]他们[^，。]{0,10}(?:补|重[新报做交]|改好|再[报交])[^，。]{0,8}。?")
+_IS_ANOTHER_MATTER = phrase(f"{BRANCH}|{ITEM}|另外|还有|再[记登]|新|问题|一般|较重|严重|整改|[0-9]号")
+
+
+def with_what_is_wanted(said: Said, before: str, problem: str) -> str:
+    """Of a problem that has just been sent back: why, where no reason was given, or what is to be done about it."""
+    is_of_it = any(said.words[at : at + 2] in problem for at in range(len(said.words) - 1))
+    tells_why = not before and is_of_it and TELLS_A_FAULT.search(said.words)
+    if said.has(_IS_ANOTHER_MATTER) or not (tells_why or _WHAT_THEY_ARE_TO_DO.fullmatch(said.words)):
+        return ""
+    return "，".join(filter(None, (before, _plain(said.words))))

@@ -172,7 +172,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     ),
     "problem_figures": OwnWords(unless_clear=phrase("问题|整改|销号|毛病|查出")),
     "colleague_year": OwnWords(phrase("^(?!.*(?:入党|党龄|转正))")),
-    "officers": OwnWords(unless_clear=phrase("委|长|书记|干部|班子|管|负责")),
+    "officers": OwnWords(phrase("^(?!.*(?:告知|通知|转告)(?!我))"), phrase("委|长|书记|干部|班子|管|负责")),
     Intent.QUERY_ITEMS: OwnWords(
         nothing_but=phrase(
             f"(?:早|[你您]好)?，?(?:现在|目前)?{BRANCH}的?整改(?:情况|进度|得)?(?:怎么样|咋样|如何)了?[啊？。]*"

@@ -21,7 +21,7 @@ _ONLY_FETCHED = "(?:材料|视频|课件|链接)我?(?:已经?|刚)?(?:下载|�
 _SOON = f"(?:{DAY}|{PART}|{PERIOD}|马上|一会儿?|很快)就(?:能|可以)?(?:整改|改|弄|补)[好完]"
 _THEN = "[好完齐]了?(?:[之以]?后)?[，]?我?(?:再(?:[报交]|提交|[跟和给告]|说)|就?告诉你|就?[跟和]你[说讲])"
 _TOLD_TO = "(?:[让叫喊要催]|提醒|安排)我[^，。 了过]*[谈聊][^，。 了过完]*$"
-_UNDER_WAY = f"(?:在|开始|安排|着手)整改了?。?$|在[改弄]了?。?$|(?:{DAY}|{PERIOD})能[改弄][好完]。?$|[改弄补做]了(?:一|{NUMBER})[大小]?半|[改弄补做]了{NUMBER}。?$|完[了成]+(?:一半|{NUMBER}(?:%|半))|完成的?(?:时间|期限)[是为定]|，?[让叫]{NAME}整?改[好完]了?，?(?:报|告诉|跟我)"
+_UNDER_WAY = f"(?:在|开始|安排|着手)整改了?。?$|在[改弄]了?。?$|(?:{DAY}|{PERIOD})能[改弄][好完]。?$|[改弄补做]了(?:一|{NUMBER})(?:[大小]?半|成)|[改弄补做]了{NUMBER}。?$|完[了成]+(?:一半|{NUMBER}(?:%|半))|完成的?(?:时间|期限)[是为定]|，?[让叫]{NAME}整?改[好完]了?，?(?:报|告诉|跟我)"
 _IS_DUE = f"安排人|谈[心话]+就辛苦|^我?(?:还?[该得]|想|还欠)[^了过，。 ]*(?:[谈聊][^了过，。 ]*)了?。?$|^{NAME}(?:想|要求?)[^了过，。 ]*[谈聊][^了过，。 ]*$"
 _SEEN = f"(?:看[到见]|听[说见到]|撞见){NAME}[跟和与找同]{NAME}"
 _SHARED_OUT = f"^(?!.*[了过完的]).*(?:我来[谈聊]|^先[跟和找][^，。]*[谈聊].?吧|(?:^|[，。 {NAME[1:-1]}])[让请叫]{NAME}[^，。]*[谈聊])"
@@ -177,11 +177,16 @@ _HAS_BEEN_DONE = phrase("(?<![不为除])了|已|过(?![几两一])|[好换改�
 _HANDS_IN = phrase("[交报][吧。，]*$")
 """That is what he is doing now with the others, so of this one it is still to come."""
 _A_TIME = phrase(f"{DAY}|{PERIOD}")
+_ONLY_SO_FAR = phrase(
+    f"(?:[改弄补做]|完成)了(?:一|{NUMBER})(?:[大小]?半|成)多?了?(?:$|[，。； ](?!.*(?:[完好齐]了|已)))"
+)
 WITHIN_SIGHT = timedelta(days=45)
 
 
 def is_only_promised(said: Said) -> bool:
     """剩下两个下周交; 公开栏周一更新: of a time to come, and no word tells that it has been."""
+    if said.has(_ONLY_SO_FAR):
+        return True
     if not said.has(_A_TIME) or _HAS_BEEN_DONE.search(said.words):
         return False
     if (day := said.glance(Tense.FUTURE)) is not None:

@@ -7,8 +7,10 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import partial
 
 from bot.domain.activity import Reason
+from bot.language.cards.notes import TELLS_A_FAULT
 from bot.language.context.problem_turns import ListedProblem, single_turns
 from bot.language.context.stretches import why
 from bot.language.context.verdicts import Verdict
@@ -26,8 +28,8 @@ _GRANTS = "同意|批准|通过|销号|合格|[批准](?![评备时确发])"
 _SOME_TIME = "[明后改]天|下[周次午]|回头|以后|过两天|晚点"
 _VERDICT = phrase(
     f"(?P<LATER>(?:{_SOME_TIME})?再(?:说|议|看看?|讲|定|验收?)|(?:{_SOME_TIME})再(?:{_GRANTS})|先[放等缓]|先?别动|还没看|(?:暂时?|先)[不别]予?(?:{_GRANTS}|过))"
-    f"|(?P<NO>(?:不(?:予以?|能|给|要|可以)?|别)(?:{_GRANTS}|给?延(?![到至]))|不(?:行|能?过(?=$|[，。； ]))|[驳退打]回去?)[了哈啊吧]*"
-    f"|(?P<YES>(?<![没未待])(?:{_GRANTS})|(?:(?<=[的个都也给号假，： ])|(?<=延期)|(?<=支部))(?:行(?![政程动车])|过(?![来去程期于年]))|可以|ok|OK"
+    f"|(?P<NO>(?:不(?:予以?|能|给|要|可以)?|别)(?:{_GRANTS}|给?延(?![到至]))|不(?:行|能?过(?=$|[，。； ]))|[驳退打]回去?(?:重[报改做交])?|(?<=号)退(?![休出]))[了哈啊吧]*"
+    f"|(?P<YES>(?<![没未待])(?:{_GRANTS})(?:予?延期(?=$|[，。；]))?|(?:(?<=[的个都也给号假，： ])|(?<=延期)|(?<=支部))(?:行(?![政程动车])|过(?![来去程期于年]))|可以|ok|OK"
     "|让[他她]们延|给[他她]们?宽限)"
 )
 _IS_FOR_SOMETHING_ELSE = phrase(
@@ -35,11 +37,12 @@ _IS_FOR_SOMETHING_ELSE = phrase(
 )
 _IS_OF_A_PROBLEM = phrase("合格|销号|整改")
 _KINDS = {LEAVE: phrase("假"), EXTENSION: phrase("延"), VERIFICATION: phrase("验收|交上来")}
-_THE_REST = phrase("其[他它余]|剩[下余]|别的|另[外一两]|那俩")
+_THE_REST = phrase("其[他它余]|剩[下余]|别的|另[外一两]|那俩|那[两三][个条]")
 _ALL = phrase("都|均|全部|以上")
+_ALL_OF_THEM, _BUT_THIS_ONE = phrase("都|全部?都?"), phrase("，(?:就|只有|但是?)")
 _BUT = phrase("除了?(?P<spared>.{1,12}?)(?:[以之]?外|，)?(?:其[他它余]|剩下|别的|都)")
 _SMALL_WORDS = phrase(
-    "请?假|申请|延期|验收|整改|同志|以上|全部|除了?|其[他它余]|剩[下余]|别的|另外|予以?|麻烦|您好|谢谢|辛苦|不好意思|看过|改得.好|事项|稍后|一下|交上来|宽限"
+    "请?假|申请|延期|验收|整改|同志|以上|全部|除了?|其[他它余]|剩[下余]|别的|另外|予以?|麻烦|您好|谢谢|辛苦|不好意思|看过|改得.好|事项|稍后|一下|交上来|宽限|待"
     "|[我他她们的了那这个位条项俩都均也就给把和跟与先请吧啊哈呢哦嗯行等，。；！：、 ]"
 )
 _WHY_HE_ASKS = phrase("因[^，。]{1,6}(?=请假)|[是系]?因?公务?|(?:孩子|家里)[^，。]{1,3}(?=那|的)")
@@ -86,13 +89,16 @@ def each_its_verdict(
     """Nothing where he asks, contradicts himself, or names one without a word on it. `in_view`: in the order of a list."""
     if mood.asks(words.replace("吧", "")) or _IS_FOR_SOMETHING_ELSE.search(words):
         return []
+    words = _FROM_TO.sub(_one_by_one, words)
     if _IS_OF_A_PROBLEM.search(words):
         waiting = [one for one in waiting if one.kind != LEAVE]
     ruled: dict[Awaiting, Ruled] = {}
     last: list[Awaiting] = []
-    for before, verdict in _cut(_verdicts_last(_FROM_TO.sub(_one_by_one, words))):
-        reason, subject = _apart(before, lambda text: _named(text, waiting, marked, in_view=in_view))
+    in_general: list[Awaiting] = []
+    for before, verdict in _cut(_verdicts_last(words)):
         is_why = bool(last) and ruled[last[0]].verdict is not Verdict.YES
+        named = partial(_named, waiting=waiting, marked=marked, in_view=in_view)
+        reason, subject = _apart(before, named, last if is_why else ())
         if not _only_names(subject, waiting, marked, in_view=in_view) or not (
             is_why or _says_nothing(reason)
         ):
@@ -100,6 +106,10 @@ def each_its_verdict(
         for one in last if is_why else ():
             ruled[one] = replace(ruled[one], why="，".join(filter(None, [ruled[one].why, why(reason)])))
         meant = _meant(subject, waiting, ruled, marked, in_view=in_view) if subject else []
+        if _ALL_OF_THEM.fullmatch(subject) and not ruled and _BUT_THIS_ONE.search(words):
+            meant = in_general = [*waiting] if len({one.kind for one in waiting}) == 1 else []
+        elif meant and set(meant) < set(in_general):  # 都通过，就6号不行
+            ruled = {one: its for one, its in ruled.items() if one not in meant}
         if verdict is None:
             return [] if meant else list(ruled.values())
         if not meant and (not last or any(ruled[one].verdict is not verdict for one in last)):
@@ -133,6 +143,7 @@ _WHICH = "[0-9]{1,3}号(?:[、和][0-9]{1,3}号)*|第?[0-9一二三四五六七�
 _VERDICT_FIRST = phrase(
     f"(?<![^，。； ])(不?(?:同意|批准?|通过)|[退驳]回)((?:{_WHICH})的?(?:延期)?)(?![^，。； ])"
 )
+_ONLY_THIS_ONE = phrase(f"^只有({_WHICH})(?:能|可以)")
 _REASON_FIRST = phrase(
     f"(?<![^，。； ])({_WHICH})([^，。；号]{{0,10}}(?:不[全齐清够符]|[缺没差少])[^，。；号]{{0,8}})，([退驳打]回)(?![^，。； ])"
 )
@@ -140,7 +151,14 @@ _REASON_FIRST = phrase(
 
 def _verdicts_last(words: str) -> str:
     """不同意8号; 七支部的材料不全，退回: first which, then the verdict, then why."""
+    words = _ONLY_THIS_ONE.sub(r"\1", words)
     return _REASON_FIRST.sub(r"\1\3，\2", _VERDICT_FIRST.sub(r"\2\1", words))
+
+
+def is_spoken_of(one: Awaiting, said: Said) -> bool:
+    """By its number, its branch or its kind."""
+    by_number = one.number in re.findall("(?<![0-9月到至])[0-9]+(?=号)", said.words)
+    return by_number or one.branch in said.values(BRANCH) or _KINDS[one.kind].search(said.words) is not None
 
 
 def _one_by_one(found: re.Match[str]) -> str:
@@ -156,15 +174,18 @@ def _cut(words: str) -> Iterator[tuple[str, Verdict | None]]:
     yield words[at:], None
 
 
-_BEGINS = phrase("^|(?<=[，。；！ ])|(?=那俩|其[他余]|剩下|别的)")
+_BEGINS = phrase("^|(?<=[，。；！ ])|(?=那俩|那[两三][个条]|其[他余]|剩下|别的)")
 
 
-def _apart(text: str, named: Callable[[str], list[Awaiting]]) -> tuple[str, str]:
-    """What is still said of the last, and from where on it is of others."""
+def _apart(text: str, named: Callable[[str], list[Awaiting]], refused: Sequence[Awaiting]) -> tuple[str, str]:
+    """What is still said of the last, and from where on it is of others. Why it is `refused` may name its matter."""
     starts = [found.start() for found in _BEGINS.finditer(text)]
     for start, end in zip(starts, [*starts[1:], len(text)], strict=True):
         piece = text[start:end]
-        if named(piece) or any(one.search(piece) for one in (_THE_REST, _ALL, *_KINDS.values())):
+        is_of_it = set(named(piece)) <= set(refused) and TELLS_A_FAULT.search(piece)
+        if (named(piece) and not is_of_it) or any(
+            one.search(piece) for one in (_THE_REST, _ALL, *_KINDS.values())
+        ):
             return text[:start], text[start:]
     return text, ""
 

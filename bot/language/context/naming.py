@@ -102,6 +102,7 @@ def things_in(said: Said, things: Sequence[Thing]) -> list[Naming]:
     taken += [
         Naming(*place[:2]) for place in places(said, EVENT) if not _THAT_ONE.match(said.words, place[1])
     ]
+    taken += [Naming(*found.span()) for found in _A_PART_PLAYED.finditer(said.words)]
     by_words = [one for one in _by_words(said.words, things) if not _overlaps(one, taken)]
     by_words = [] if said.has(_UNKNOWN_BRANCH) or said.has(_TO_CHAIR) else by_words
     return sorted([*found, *by_words], key=lambda one: one.start)
@@ -111,6 +112,7 @@ _THAT_ONE = phrase("[那这][个条]|的(?:问题|事)")
 """党课那条 is a problem, 党课 a meeting."""
 _TO_CHAIR = phrase(f"{EVENT}[^，。]{{0,8}}主持(?!人)")
 """明天学习让赵磊主持 is not of the minutes that no chairman has signed."""
+_A_PART_PLAYED = phrase("主持的|[做作]的?记录")
 _UNKNOWN_BRANCH = phrase(f"(?:{NUMBER}|[{CHINESE}])党?支部")
 _RULED_BY_NUMBER = phrase(
     rf"(?<![{CHINESE}\d])([{CHINESE}]{{1,3}}|\d{{1,2}})号(?=(?:[、和跟]?\d{{1,2}}号)*[也都]?(?:不[行中成过]|[过退行中]|打回|可以|没(?:啥|什么)?(?:问题|毛病)))"

@@ -244,4 +244,8 @@ def _agree(one: Mapping[str, str], other: Mapping[str, str]) -> bool:
 
 def loses_a_deed(found: Sequence[Reading], usual: Sequence[Reading]) -> bool:
     """The whole holds a third matter."""
-    return bool({one.intent for one in usual} & WRITES - {one.intent for one in found})
+    numbers, left = (
+        {fact["item"] for one in each for fact in _facts(one, ()) if "item" in fact}
+        for each in (usual, found)
+    )
+    return bool({one.intent for one in usual} & WRITES - {one.intent for one in found}) or numbers > left

@@ -21,12 +21,15 @@ from bot.language.phrase import phrase
 LONGEST = 70
 _GRANTS = "同意|批准|通过|准假|[批准]"
 _WORD_ON_IT = phrase(
-    f"(?P<LATER>(?:暂时?|先)[不别]予?(?:{_GRANTS}|急|管|动)|(?:先|再)?(?:放一?放|等一?等|缓一?缓|[放搁留]着)|不着?急|(?:到时候?|回头|以后)?再(?:说|议|看看?|问问|想想|定))"
+    f"(?P<LATER>(?:暂时?|先)[不别]予?(?:{_GRANTS}|急|管|动)|(?:先|再)?(?:放一?放|等一?等|缓一?缓|[放搁留]着)|不着?急|算了|(?:到时候?|回头|以后)?再(?:说|议|看看?|问问|想想|定))"
     f"|(?P<NO>(?:不(?:予以?|能|给)?|别)(?:{_GRANTS})|[批准]不了|不行|[驳退]回去?|驳)"
     f"|(?P<YES>(?:可以|予以)?(?:{_GRANTS})|可以|没问题|没意见)"
 )
 _OF_LEAVE = phrase("[假批准]")
-_IS_A_REMARK = phrase("^我[^，。批准同把]*假|(?:可以|不准)请假|(?:学习|会|党课|党日)(?:没问题|可以|不行)")
+_BY_ITS_DAY = phrase("(?:[明后]天|[这本下]周)的?那?[两俩三]?个?都?不?同意")
+_IS_A_REMARK = phrase(
+    "^我(?!们组)[^，。批准同把]*假|(?:可以|不准)请假|(?:学习|会|党课|党日)(?:没问题|可以|不行)"
+)
 _CLAUSE = phrase("[^，。；！ ]+")
 _EXCEPT = phrase("除了?(?P<these>.+?)(?:[以之]?外|(?=其[他它余]|剩下|别的|都|全|，)|$)|(?P<those>[^，]+)除外")
 _THE_REST = phrase("其[他它余]|剩[下余]|别的|另外?")
@@ -40,7 +43,7 @@ _SO_MANY = phrase(f"({_N})[个条位]|([俩仨])")
 _GROUP = phrase(f"第?({_N})党?小?组")
 _WHY = phrase(f"(?P<private>因私|私事|事假)|公事|(?:生|请)病|家里有?事|{away.REASON}")
 _SMALL_WORDS = phrase(
-    "请?假条?|申请|同志|麻烦|帮我|谢谢|原因|因为?|一下|那天|只要|属于|[我他她们的了那这个位条项也就给把先只请是去人吧啊哈掉儿，：]"
+    "请?假条?|申请|同志|麻烦|帮我|谢谢|原因|因为?|一下|那天|只要|属于|[我他她们的了那这个位条项也就给把先只请是去人吧啊哈哦掉儿，：]"
 )
 _MARKS = phrase(f"{NAME}|{DAY}|{PERIOD}|{PART}|{EVENT}")
 _AND = phrase("[、和跟与]|还有")
@@ -69,7 +72,8 @@ def sorted_out(
 
     `listed` are those before his eyes, in their order; None is one that waits no more.
     """
-    if (not listed and not _OF_LEAVE.search(said.words)) or _IS_A_REMARK.search(said.words):
+    is_of_leave = listed or _OF_LEAVE.search(said.words) or _BY_ITS_DAY.search(said.words)
+    if not is_of_leave or _IS_A_REMARK.search(said.words):
         return None
     text = re.sub(f"{NUMBER}|{ITEM}", lambda found: said.marks.plain(found[0]), as_days(said).text)
     try:
@@ -152,12 +156,14 @@ class _Sorting:
         )
 
     def _all_of(self, words: str) -> list[AskedFor] | None:
+        words = re.sub("[我咱]们组", f"{self.said.speaker.group}组", words)
         part, rest = self.said.aside().part(words), _MARKS.sub("，", words)
         group, rest = _GROUP.search(rest), _GROUP.sub("", rest)
         places, why = list(_PLACE.finditer(rest)), _WHY.search(rest)
         for known in (_PLACE, _WHY, _SO_MANY, _ALL, _SMALL_WORDS):
             rest = known.sub("", rest)
-        if rest or part.outside() or re.search(f"(?:{DAY}|{PERIOD}|{PART})[我就]?[吧啊]?$", words):
+        tells_when = re.search(f"(?:{DAY}|{PERIOD}|{PART})[我就]?[吧啊]?$", words)
+        if rest or part.outside() or (tells_when and not part.words.endswith(("个", "条", "的"))):
             raise _Unread  # 高翔的明天批: that is when he will
         if not (group or places or why or _MARKS.search(words)):
             return None
@@ -198,6 +204,19 @@ def _reasons(why: re.Match[str]) -> tuple[Reason, ...]:
     return (Reason.FAMILY, Reason.OTHER) if why["private"] else (away.reason(why[0]) or Reason.OFFICIAL_DUTY,)
 
 
+_A_KIND = phrase("公|私|事假|病|家")
+
+
+def refuses_by_a_particular(said: Said) -> tuple[str, Reason] | None:
+    """出差的不批: only the kind of a reason is kept, and 开庭 is of the same."""
+    try:
+        refused = [which for which, verdict in _each_verdict(said.text) if verdict is Verdict.NO]
+    except _Unread:
+        return None
+    named = (_WHY.search(which) for which in refused if not re.search(NAME, which))
+    return next(((why[0], _reasons(why)[0]) for why in named if why and not _A_KIND.search(why[0])), None)
+
+
 def _is_of_that_time(part: Said, leave: Leave) -> bool:
     named = re.findall(DAY, part.text) or re.findall(PERIOD, part.text)
     spans = [part.part(one).span(Tense.FUTURE) for one in named]
@@ -212,7 +231,7 @@ def _is_of_that_time(part: Said, leave: Leave) -> bool:
 
 
 _DESCRIBES = phrase(
-    f"除.*(?:一律|均)|假的除|{DAY}|{PERIOD}|{_WHY.pattern}|{ITEM}|第|[前后头]|中间|组|{NUMBER}[和、]|{NAME}.*(?:{NAME}|批不了|其[他余])"
+    f"除.*(?:一律|均)|假的除|{DAY}|{PERIOD}|{_WHY.pattern}|{ITEM}|第|[前后头]|中间|组|{NUMBER}[和、]|{NAME}.*(?:{NAME}|批不了|其[他余])|都[^，]*，.{{0,2}}{NAME}的?(?:假|就)?(?:不|可以|驳)"
 )
 
 

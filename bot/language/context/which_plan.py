@@ -163,7 +163,9 @@ def what_is_new(new: Said, one: Activity) -> Values:
     if target is not None:
         told["to"] = in_that_week(new, target, one.held_on, new.aside().day(Tense.FUTURE))
     elif shifted is not None and (length := new.marks.value(shifted["by"])):
-        told |= _shifted(one, (length.days or 0, length.minutes or 0), -1 if shifted["sooner"] else 1)
+        sign = -1 if shifted["sooner"] else 1
+        day = length.moved(one.held_on, sign, new.calendar)
+        told |= {"to": day} if day != one.held_on else _shifted(one, (length.minutes or 0) * sign)
     elif (week := new.first(PERIOD)) is not None and week.unit == "week" and "同一" in new.words:
         told["to"] = week.span(new.today, Tense.FUTURE)[0] + timedelta(days=one.held_on.weekday())
     if "to" in told and (by_the_clock := _by_minutes(new, one)):
@@ -193,18 +195,15 @@ def _by_minutes(new: Said, one: Activity) -> Values:
     """改到周三，提前半小时; not 提前十分钟到"""
     for found in SHIFTED.finditer(new.text):
         length = new.marks.value(found["by"])
-        if not length.days and re.match("开?始?吧?(?:[，。]|$)", new.text[found.end() :]):
-            return _shifted(one, (0, length.minutes or 0), -1 if found["sooner"] else 1)
+        if length.minutes and not length.days and re.match("开?始?吧?(?:[，。]|$)", new.text[found.end() :]):
+            return _shifted(one, length.minutes * (-1 if found["sooner"] else 1))
     return {}
 
 
-def _shifted(one: Activity, by: tuple[int, int], sign: int) -> Values:
-    days, minutes = by
-    if days:
-        return {"to": one.held_on + timedelta(days=days * sign)}
+def _shifted(one: Activity, minutes: int) -> Values:
     if not one.starts_at:
         return {"time": None}
-    hour, minute = divmod(int(one.starts_at[:2]) * 60 + int(one.starts_at[3:]) + minutes * sign, 60)
+    hour, minute = divmod(int(one.starts_at[:2]) * 60 + int(one.starts_at[3:]) + minutes, 60)
     return {"time": f"{hour:02}:{minute:02}"} if 0 <= hour < 24 else {}
 
 

@@ -22,7 +22,7 @@ OPEN_PARTS, BUT = "open_parts", "but"
 
 MAY_GIVE_POINTS = phrase("[0-9满半一两零得扣]分|%|[扣给成][0-9]|[0-9][.][0-9]")
 _GIVEN = phrase(
-    f"(?P<full>满分|不扣分)|(?P<none>不[得给]分)|扣掉?个?(?P<off>{NUMBER}|半)分?(?![的了])|(?P<share>{NUMBER})%"
+    f"(?P<full>满分|不扣分)|(?P<none>不[得给]分)|(?:扣掉?个?|少[给打]|减[掉去]?)(?P<off>{NUMBER}|半)分?(?![的了])|(?P<share>{NUMBER})%"
     f"|(?P<points>{NUMBER}|半(?=分))(?:分(?![钟之别数析半])|(?<![ 缺少差漏有].)(?:(?=$|[，。；吧])|(?= [^0-9次个条本份人])))"
 )
 _ONLY_TOLD = phrase(

@@ -195,6 +195,7 @@ def _note(said: Said, readings: Readings) -> Readings:
         return readings
     note = from_first_to_last(said, free_words(said, Told.REMINDER if reminds else Told.ITEM, readings))
     note = note.removeprefix("们")  # the weights may cut 让他们 in two
+    note = note.removesuffix("吗") if reminds and said.words.startswith(("可以", "能")) else note
     note = note[1:] if note.startswith("醒") and f"提{note}" in said.words else note
     if _ONLY_TO_BE_REPORTED.fullmatch(note) and (done := said.words.partition(f"，{note}")[0]) != said.words:
         return (_with(one, {"note": done}),)

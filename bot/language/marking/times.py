@@ -40,6 +40,12 @@ class Length:
             return calendar.add_workdays(calendar.next_workday(first), self.workdays - 1)
         return first + timedelta(days=(self.days or 1) - 1)
 
+    def moved(self, day: date, sign: int, calendar: WorkCalendar) -> date:
+        """So many days or working days later, or sooner."""
+        if self.workdays:
+            return calendar.add_workdays(day, self.workdays * sign)
+        return day + timedelta(days=(self.days or 0) * sign)
+
 
 # ---------------------------------------------------------------- lengths
 

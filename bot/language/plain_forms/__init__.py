@@ -9,6 +9,7 @@ from bot.language.plain_forms.after_another import (
     with_the_same_session,
     without_what_kept_him,
 )
+from bot.language.plain_forms.day_first import with_its_day_first
 from bot.language.plain_forms.hours import with_its_half_of_the_day, with_whole_times
 from bot.language.plain_forms.more_time import with_one_term
 from bot.language.plain_forms.not_signed import there_all_the_same
@@ -31,6 +32,7 @@ _OF_A_BRANCHS_LIFE = (
     with_its_title_quoted,
     with_whole_times,
     with_one_length,
+    with_its_day_first,
     with_the_one_meant,
     with_whose_it_is,
     with_the_same_session,

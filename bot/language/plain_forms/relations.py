@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from bot.domain.activity import Event
 from bot.language.marking.days import Counted, Tense
-from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PERIOD
 from bot.language.marking.said import FRIDAY, Said
 from bot.language.phrase import phrase
 
@@ -18,6 +18,9 @@ _SO_MANY_FROM_IT = phrase(
 )
 _ASKED_FOR_ANOTHER = phrase(f"{NAME}[帮替代给]({NAME})请的假")
 _ALL_BUT_THEM = phrase(f"^({NAME}(?:[、和]?{NAME})*)[以之]外的(?:请?假)?(?=都|全)")
+_THAT_WEEKS_TOO = phrase(
+    f"(?<=假)，(?:连|还有|加上)({PERIOD}|{DAY})的?(?:那次)?(?:也|都)?(?:一[起块并]儿?)(?:请了?)?吧?。?$"
+)
 _AFTERWARDS = phrase("补|[请过]了|请过|忘")
 MOST_IN_A_ROW = 8
 
@@ -26,6 +29,7 @@ def with_the_one_meant(said: Said) -> Said:
     if "假" not in said.text:
         return said
     text = _ALL_BUT_THEM.sub(r"除\1外", _ASKED_FOR_ANOTHER.sub(r"\1的假", said.text))
+    text = _THAT_WEEKS_TOO.sub(r"，\1的也请假", text)
     text = _THE_ONE_BESIDE.sub(lambda found: _beside_it(said, found), text)
     text = _SO_MANY_FROM_IT.sub(lambda found: _up_to_the_last(said, found), text)
     return said if text == said.text else said.part(text)

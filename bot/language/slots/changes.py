@@ -1,7 +1,7 @@
 """What was planned or recorded is changed: moved, cancelled, corrected, withdrawn [talk 16]."""
 
 import re
-from datetime import date, timedelta
+from datetime import date
 
 from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading
@@ -46,7 +46,7 @@ def move(said: Said) -> Reading:
     to = in_that_week(said, said.marks.value(target[1]), planned, to) if target and planned else to
     if by is not None and planned is not None:
         length: Length = said.marks.value(by["by"])
-        to = planned + timedelta(days=(length.days or 0) * (-1 if by["sooner"] else 1))
+        to = length.moved(planned, -1 if by["sooner"] else 1, said.calendar)
     if planned is None and (target is None or said.first(DAY) is None or len(list(said.values(DAY))) == 1):
         said.ask(_which_session(), lacks="date")
     return reading(

@@ -14,7 +14,7 @@ from bot.language.slots.leave_days import FARTHEST
 
 FRIDAY, MOST = 5, 8
 _SO_MANY_FRIDAYS = phrase(
-    f"(?:(?P<month>{PERIOD})的?(?:[前头]|剩下的?)|(?P<new_year>元旦)后的?|这|接下来的?|最近|连[续着])(?P<many>{NUMBER})[个次](?:(?P<day>{DAY})|(?={EVENT}))"
+    f"(?:(?P<month>{PERIOD})的?(?:[前头]|剩下的?)|(?P<new_year>元旦)后的?|这|接下来的?|后面的?|往后|最近|连[续着])(?P<many>{NUMBER})[个次](?:(?P<day>{DAY})|(?={EVENT}))"
 )
 _RUN_TOGETHER = phrase(f"({DAY})({DAY})(?![到至才回出])")
 _SHARES_ITS_WORD = phrase(f"(?<![^，。 我])((?:{NUMBER}、)+)({DAY})")

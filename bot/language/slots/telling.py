@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from bot.language.intents import Intent, Reading
 from bot.language.phrase import many_ways, phrase
 
-_EVERYBODY = "(?:[那这]?几[个位]|其他|另外)?(?:大家|大伙儿?|全体|各位|所有人|党员|同志们?|组员|支委|委员|他们|每个人|我?们?组[里的]*人|人)"
+_EVERYBODY = "(?:[那这]?几[个位]|其他|另外)?(?:大家|大伙儿?|全体|各位|所有人|党员|同志们?|组员|支委|委员|他们|每个人|我?们?组[里上的]*人|人)"
 _OF_US = "(?:[本全]?支部|全体|各位?|[本全]?小?组[里内]?|[我咱]们?|所有|参会|[相有]关)"
 _THEM = f"(?:{_OF_US}{{1,3}}的?(?:{_EVERYBODY}|成员)?|{_EVERYBODY}|班子成员)"
 _TELL_THEM = (
@@ -27,7 +27,7 @@ _ANNOUNCED = frozenset({Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.CANCEL_
 
 
 _ALONE = phrase(
-    "(?:[，。 ]|好了|那就?|现在|你|也|再|请|麻烦|帮忙?|记得|顺便|要)*(?:通知|告诉|告知|提醒|跟|给|和|向|群发)[^，。？]{0,10}[，。！ ]*"
+    "(?:[，。 ]|好了|那就?|现在|你|也|再|请|麻烦|帮忙?|记得|顺便|要)*(?:通知|告诉|告知|提醒|跟|给|和|向|群发)[^，。？]{0,10}[，。！ ]*(?:谢谢[你您]?[。！]?)?"
 )
 
 

@@ -13,7 +13,7 @@ from bot.language.phrase import phrase
 from bot.language.text.askers import a_member, an_inspector, an_officer, anybody, of_the_organ
 from bot.language.text.in_any_order import by_its_words
 
-LONGEST = 22
+LONGEST = 24
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +35,10 @@ _HOW_MANY = "(?:多少|几)[个名位]?"
 _NOT_THERE = "(?:没(?:来|到|参加|去)|缺[席勤]了?)"
 _A_YEAR = "(?P<when>去年|20[0-9]{2}年)度?"
 _WHEN = "(?:今年|[上本这一二三四]个?(?:季度|月)|[0-9]{1,2}月份?)?的?"
-_A_MEETING = "民主评议|组织生活会|支委会|党员大会|党?小组会|党课|主题党日"
+A_MEETING = "民主评议|组织生活会|支委会|党员大会|党?小组会|党课|主题党日"
+_THAT_SESSION = f"(?P<when>[今昨前]天|上个?(?:周|星期|礼拜)五|[0-9]{{1,2}}号)(?:那个|的)?(?:.组)?(?P<what>(?:{A_MEETING}|党日|学习)?)(?:活动)?"
+_I_WAS_THERE = "我(?:可是|也|是)?(?:[去到]了的?|在)"
+_IS_MY_NAME_THERE = "(?:你?看一?下)?(?:有没?有?我的?(?:名字|大名)|[没冇]给?我记漏)[吧吗么没不]?"
 _OURS = "(?P<ours>我们(?:小?组|支部))?"
 
 _QUESTIONS = (
@@ -47,7 +50,7 @@ _QUESTIONS = (
     _same(an_officer, "还?有没有[没待]批的(?:请?假|假条)", "有哪些假要批"),
     _same(of_the_organ, "延期申请有哪些|有哪些延期申请", "申请延期的问题有哪些"),
     _same(anybody, "签上了嘛|(?:不知)?(?:方才|刚才)?是否签上了", "我签上了吗"),
-    _same(a_member, "是否还有需要补学的(?:内容)?", "我有要补的学习吗"),
+    _same(a_member, "是否还有需要补学的(?:内容)?|我?还?有(?:没有)?需?要补的[不吗没么]?", "我有要补的学习吗"),
     _same(anybody, "我是?哪个党?小组的", "我在哪个党小组"),
     _same(an_officer, "提分建议", "还能加几分"),
     _same(an_officer, "[督检]查(?:结果|反馈)", "这次检查查出什么问题"),
@@ -75,14 +78,14 @@ _QUESTIONS = (
     _same(an_officer, "都?有(?:哪些|什么)请假", "有几个请假的"),
     _same(anybody, "[查看]一?下(?P<when>[本这下]个?[月周])的?(?:日程|安排)", r"\g<when>有什么安排"),
     _same(a_member, "发一?下(?P<when>[今明]天|[这本下]?周五)的?学习的?地点", r"\g<when>的学习在哪里"),
-    _same(anybody, f"下一?[次场回](?P<what>{_A_MEETING})的?(?:召开)?时间", r"下次\g<what>是什么时候"),
+    _same(anybody, f"下一?[次场回](?P<what>{A_MEETING})的?(?:召开)?时间", r"下次\g<what>是什么时候"),
     _same(an_officer, "(?P<ours>我们组|[一二三四]组)待补[课学](?:人员)?(?:名单)?", r"\g<ours>还有谁没补学"),
     _same(anybody, "把?(?P<which>[0-9]{1,3}号)问题的(?:具体)?内容发给?我", r"\g<which>问题是什么"),
     _same(anybody, "(?P<what>[^，。]{2,10})的地点是哪[儿里]?", r"\g<what>在哪里"),
-    _same(anybody, f"(?P<what>[^，。]{{2,6}}(?:{_A_MEETING}))有我的?事儿?[吗没]有?", r"\g<what>我要参加吗"),
+    _same(anybody, f"(?P<what>[^，。]{{2,6}}(?:{A_MEETING}))有我的?事儿?[吗没]有?", r"\g<what>我要参加吗"),
     _same(
         anybody,
-        f"(?P<what>[^，。]{{0,6}}(?:{_A_MEETING}|学习))的?(?:时间|地点|议题|主题|[和及、])+(?:是否已?经?确定|定了[吗没])",
+        f"(?P<what>[^，。]{{0,6}}(?:{A_MEETING}|学习))的?(?:时间|地点|议题|主题|[和及、])+(?:是否已?经?确定|定了[吗没])",
         r"\g<what>是怎么安排的",
     ),
     _same(
@@ -102,11 +105,15 @@ _QUESTIONS = (
     _same(an_officer, "(?:最近|还)?有?(?:谁|哪些人)(?:还没转正|预备期满)", "预备党员都是谁"),
     _same(anybody, "(?P<office>副?书记|..委员|组长)叫(?:什么|啥)(?:名字)?", r"\g<office>是谁"),
     _same(anybody, "(?:[这本]次)?(?:检查的)?检查员都?有哪些人?", "检查员都有谁"),
-    _same(anybody, "[跟和]我同?一个?小?组的?都?还?有(?:谁|哪些人)|组里还有谁", "我们组有哪些人"),
+    _same(
+        anybody,
+        "[跟和]我同?一个?小?组的?都?还?有(?:谁|哪些人)|组里还有谁|我们组还有(?:谁|哪些(?:人|同志|老师))呢?",
+        "我们组有哪些人",
+    ),
     # what was taken for something else
     _same(
         anybody,
-        f"(?P<what>{_WHEN}(?:{_A_MEETING}))(?:是否已?经?(?:完成|召开|开展)|完成了[吗没])",
+        f"(?P<what>{_WHEN}(?:{A_MEETING}))(?:是否已?经?(?:完成|召开|开展)|完成了[吗没])",
         r"\g<what>开了吗",
     ),
     _same(an_officer, f"(?P<when>{_WHEN})谈心谈话的?开展情况", r"\g<when>谈心谈话几次了"),
@@ -282,6 +289,22 @@ _QUESTIONS = (
         r"\g<which>扣在哪",
     ),
     # one's own
+    _same(
+        anybody,
+        f"{_THAT_SESSION}(?:{_I_WAS_THERE}|记上了吧)?[，。 ]*{_IS_MY_NAME_THERE}(?:[，。 ]+{_I_WAS_THERE})?",
+        r"\g<when>\g<what>我签上了吗",
+    ),
+    _same(
+        anybody,
+        f"{_THAT_SESSION}{_I_WAS_THERE}[，。 ]*你?[查看]一?下看?(?:[，。 ]+[别莫]搞错[了哒])?",
+        r"\g<when>\g<what>我签上了吗",
+    ),
+    _same(
+        a_member,
+        "(?P<when>[这本下]个?(?:[周月]|星期|礼拜))还?有(?:啥|什么|哪些)(?:会|活动)?需?要我参加的?(?:会|活动)?吗?",
+        r"\g<when>有什么安排，我要参加吗",
+    ),
+    _same(anybody, "(?P<what>周五学习)要?怎么签到", r"\g<what>怎么签到"),
     _same(anybody, "(?:这个|这些|咯个|说的那些话)(?:别人|别个)能?看得?[到见][吗不]", "我的记录谁能看到"),
     _same(anybody, "那?[是要]?我来?登?记还是[他她]来?登?记", "谈心是我记还是他记"),
     _same(an_officer, "上周五?没[来到]的那?[两三几]?[个位]?人?是谁", "上周五学习谁没来"),
@@ -297,6 +320,16 @@ _QUESTIONS = (
         r"我上次和\g<whom>\g<who>谈心是什么时候",
     ),
     _same(anybody, "(?:在家|自己)(?:看书|看视频|学习?)能?算不?算?学时吗?", "自学算学时吗"),
+    _same(
+        anybody,
+        "(?:党?小?组长|副书记|支委|[^，]{2}委员)(?:能不?能?|可不?可?以|有没?有?权[力限]?)(?:审?批|批准)(?:请?假)+[吗不么]?",
+        "书记请假谁批",
+    ),
+    _same(
+        an_officer,
+        "(?:[^，我]{0,8}，?)?我(?:能不?能?|可不?可?以)(?:替[他她]|替书记|代为?)审?批假?[吗不么]?|(?:我|本人)作为组长，?(?:是否有权|能不能|能否)审?批(?:请?假)?",
+        "书记请假谁批",
+    ),
     _same(a_member, "(?:我?这个|我的)假是?(?:哪个|谁来?)批的?", "我的假谁批"),
     _same(a_member, "(?P<when>本月|这个?月|今年)自学了?几次了?", r"我\g<when>自学了几次"),
     _same(a_member, "我还有(?:什么|啥|哪些)没(?:完成|做)的?", "我今年还有什么任务"),
@@ -320,69 +353,3 @@ def as_it_is_known(text: str, speaker: Person) -> str:
         return by_its_words(text, speaker) or text
     fitting = ((one, one.words.fullmatch(text)) for one in _QUESTIONS if one.asked_by(speaker))
     return next((found.expand(one.plainly) for one, found in fitting if found), text)
-
-
-_WHY = "(?:都?是?(?:什么|啥)(?:原因|理由)|为(?:什么|啥)(?:请假)?)"
-_AFTER_IT = tuple(
-    (phrase(before), phrase(f"那?(?:{words})[啊呀呢？?。]*"), plainly)
-    for before, words, plainly in (
-        ("(?P<all>^.*(?:谁|哪些人|几个人?)请假.*)", "都批了(?:吗|没有?)", r"\g<all>"),
-        ("^(?!.*(?:支部|组|谁)).*学时", "我?还差(?:多少|几个?)才?能?(?:达标|够)", "我的学时够了吗"),
-        (
-            "^(?P<when>[^全]{0,4})全院(?P<then>[^开一总]{0,4})(?:[一总]共)?开了(?:多少|几)次(?P<what>[^，、和]{2,6})$",
-            "[分按]支部(?:列|看|统计)?(?:一下)?",
-            r"\g<when>\g<then>各支部分别开了几次\g<what>",
-        ),
-        ("(?P<all>^.*全院.*(?:出勤|到会|参学).*)", "哪个支部最低|最低的是哪个支部", r"\g<all>"),
-        (
-            "^(?P<when>上周五|这周五|本周五|昨天|今天)的?学习哪些支部",
-            "(?:出勤|到会|参学)率?(?:怎么样|如何|是?多少)?|哪个支部最低|缺了多少人",
-            r"\g<when>学习全院到会率多少",
-        ),
-        ("^全院.*(?:多少|几个)党员", "(?:其中)?预备的?(?:党员)?(?:有?(?:几个|多少))?", "全院有几个预备党员"),
-        (
-            "^(?:现在|今天|还有)*(?:谁|哪些人)还?没有?签到",
-            "应到、?实到(?:、?请假)?各?是?多少人?",
-            "今天到了多少人",
-        ),
-        ("党费", "哪些支部还?没[交收]齐", "哪些支部党费没收齐"),
-        ("^(?![今明昨]天|[上这本下]周|有人)(?P<who>[^我谁哪]{2,3})请假了[吗没]", _WHY, r"\g<who>为什么请假"),
-        ("谁申请延期|延期的?申请", _WHY, "谁申请延期了"),
-        ("^我.{0,3}补学", "学(?:什么|啥)|(?:什么|啥)内容", "补学学什么"),
-        ("^[我咱].{0,4}能?[评报拿][上到]?.星", "(?:差|输)在哪[儿里]?", "离五星还差多少"),
-        ("^(?P<which>[^我咱各哪]{1,4}支部)", "书记谁", r"\g<which>书记是谁"),
-        (
-            "^(?P<which>[^我咱各哪]{1,4}支部)的?(?:副?书记|..委员)是",
-            "(?:副书记|..委员)是?(?:谁|哪[个位])|副的",
-            r"\g<which>支委都有谁",
-        ),
-        (
-            "^我们.{0,5}(?:扣[了分]|[少几]分)",
-            "怎么补救|还能补(?:回来)?吗|怎么才?能再?(?:高一?点|提高)",
-            "还能加几分",
-        ),
-        (
-            f"(?P<what>{_A_MEETING})(?:多久|多长时间|一年)",
-            "[我咱]们?(?:支部)?.?够了[吗没]",
-            r"我们今年开了几次\g<what>",
-        ),
-        ("^(?!.*[^们]支部).*换届", "下一?[回次][该是]?(?:啥|什么)时候", "我们换届到什么时候"),
-        ("^哪些支部.*换届", "有已?经?[过超]期的吗", "哪些支部届满还没换届"),
-        ("^(?P<which>[^我咱各哪]{1,4}支部)(?:多少|几)分", "整改呢", r"\g<which>整改怎么样了"),
-        ("^(?P<which>[^我咱各哪]{1,4}支部)(?:多少|几)分", "出勤呢", r"\g<which>出勤怎么样"),
-    )
-)
-
-
-def may_go_on(text: str) -> bool:
-    return len(text) <= LONGEST and any(words.fullmatch(text) for _, words, _ in _AFTER_IT)
-
-
-def in_full(text: str, asked_before: str) -> str:
-    """什么原因, after 高翔请假了吗; empty where it does not go on with that."""
-    fitting = (
-        (before.search(asked_before), plainly)
-        for before, words, plainly in _AFTER_IT
-        if words.fullmatch(text)
-    )
-    return next((found.expand(plainly) for found, plainly in fitting if found), "")

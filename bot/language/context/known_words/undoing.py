@@ -38,3 +38,13 @@ _OF_A_LEAVE = phrase("请错|不请|假|能[来去]|出差|庭")
 
 def is_of_a_leave(words: str) -> bool:
     return _OF_A_LEAVE.search(words) is not None
+
+
+_UNDOES_THE_LAST = phrase(
+    "(?<![^，。 ])(?:那?[先就还是]*|能?把刚才[那这]?[条个]?的?)(?:撤[销回掉了]来?|删[掉除了])[一下了吧吗啊]*(?![^，。？ ])"
+)
+
+
+def undoes_the_last(words: str) -> bool:
+    """In a clause of its own, which names nothing else."""
+    return _UNDOES_THE_LAST.search(words) is not None
