@@ -58,7 +58,8 @@ def _each_that_is_called(message: Message, called: ProblemCalled, work: Work) ->
         and not any(_is_of_that_meeting(message, called, one) for one in meant)
     ):
         return meant
-    if not meant or any(share_in(called.matter, f"{one.item.problem} {one.steps[-1].note}") for one in meant):
+    told = (" ".join([one.item.problem, *(step.note for step in one.steps[-1:])]) for one in meant)
+    if not meant or any(share_in(called.matter, one) for one in told):  # one that was imported has no steps
         return []
     if len(called.matter) <= A_WORD:  # 签字 may be said of many
         cases = [one for one in cases if one.item.branch == meant[0].item.branch]

@@ -166,6 +166,8 @@ def _by_its_words(message: Message) -> Wavers | None:
     if message.alone and plain_word.is_left_open(said, message.reading):
         return Wavers.NOT_YET
     found = wavers(said, message.reading) if message.intent in LOOKED_AT else None
+    if found is Wavers.NOT_DONE and _takes_one_off_its_card(message, said):
+        return Wavers.UNSURE
     is_plain = _is_plain(message, said) and not (may_turn and turns_back(said, [message.reading]))
     return found or (None if is_plain and not _says_more(message, said) else Wavers.UNSURE)
 
@@ -177,6 +179,13 @@ def whoever_it_is(message: Message, asked_about: tuple[Reading, ...]) -> tuple[R
     said = without_messengers(message.reader.marked(message.text, message.sender, message.at))
     of_both = speaks_of_himself(said) and any(one != message.sender for one in said.known())
     return tuple(map(shown_first, asked_about)) if of_both else asked_about
+
+
+def _takes_one_off_its_card(message: Message, said: Said) -> bool:
+    """李强没谈, of a talk with four: the other three stay."""
+    named = {one.name for one in said.known()}
+    stay = message.slots.get("names", ()) if SHOWN_FIRST in message.slots else ()
+    return bool(named and stay) and named.isdisjoint(stay)
 
 
 def is_put_off(message: Message, readings: Sequence[Reading]) -> bool:

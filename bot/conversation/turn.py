@@ -22,6 +22,7 @@ from bot.conversation import (
     faults_changed,
     in_a_group,
     in_pieces,
+    just_shown,
     last_exchange,
     last_question,
     loosely_changed,
@@ -145,9 +146,10 @@ class Dialogue:
             raise MustWrite
         if left is not None:
             unanswered.drop(left, message, work)
-        reply = open_question.taken_for_done(message, work) or open_question.with_what_waits(
-            message, heard.sense.understanding, self._reply(heard, message, work, may_write=may_write), work
-        )
+        reply = just_shown.taken_for_done(message, work) or just_shown.only_of_some(message, work)
+        if reply is None:
+            reply = self._reply(heard, message, work, may_write=may_write)
+            reply = just_shown.with_what_waits(message, heard.sense.understanding, reply, work)
         if left is not None:
             return unanswered.with_word_of(left, message, reply)
         if lapsed is None:

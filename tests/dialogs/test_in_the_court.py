@@ -93,3 +93,12 @@ def test_who_bids_us_do_nothing_yet_gets_no_card() -> None:
         assert Court(work).answers("赵明远", [words]) == ["好的，没有办，还是原来那样。"]
 
     in_a_court(run)
+
+
+def test_a_problem_that_was_imported_and_has_no_steps_may_be_called_by_other_words() -> None:
+    def run(work: Work) -> None:
+        (answer,) = Court(work).answers("赵明远", ["十一支部的电视机那条验收通过"])
+        assert "已验收销号" not in answer
+        assert "第十一党支部" in answer
+
+    in_a_court(run)

@@ -32,6 +32,7 @@ _ALL_OF_THEM = phrase(
 _SO_MANY = phrase(
     f"(?:[去来]了|[有派])({NUMBER})|({NUMBER})[个名位]?(?:人|党员|同志)|几[个位]|部分|一些|代表|有的"
 )
+_EVERY_ONE = phrase(f"[都全各每]|所有|其[他余]|挨个|逐|分别|{NUMBER}(?:[个位名圈]|{NAME})|组的?{NAME}")
 _OF_SOME_GROUP = phrase("组(?!织)|支委|委员")
 _ONLY_SAYS_ALL = phrase(
     f"全[组员体](?=[都去参志])|(?<=，)就差(?={NAME}[^，]*没[谈去])|，(?:其[他余]|别|剩下)的?(?:人|同志)?都(?:参加|去|谈)[了的]?(?=$|[，。])|(?<={NAME})本人"
@@ -78,6 +79,8 @@ def _done(bands: Bands, read: Read) -> Understanding | None:
         return None
     if not all(one.is_by_name or _took_part(one, bands) for one in each):
         return None
+    if "谈" in said.words and not (said.has(_EVERY_ONE) or any(one.excepts for one in each)):
+        return None  # 和组里同志谈了心 may be of one or two
     in_full = _with_their_names(bands, each)
     named = company(in_full.aside()).named
     people = [one.name for one in bands.members if one.name in named]
@@ -92,7 +95,7 @@ def _done(bands: Bands, read: Read) -> Understanding | None:
     if len(found.readings) != 1 or (found.asked and not found.doubtful):
         return None
     deed = _of_these(found.readings[0], people, said.speaker)
-    return replace(found, readings=(deed,), asked=None) if deed else None
+    return replace(found, readings=(deed,), asked=None, stands=in_full.words) if deed else None
 
 
 def _took_part(band: BandSaid, bands: Bands) -> bool:

@@ -31,10 +31,11 @@ _ONE_TIME_AND_ANOTHER = phrase(
 )
 """周一提醒我周二三点开会: the second is that of the matter."""
 _BESIDE = phrase(
-    "^(?:[，。 ]|那个(?=[，。 ]|$)|我是说|晕(?![车船])|唉|哎呀?|哦|嗯|(?:好[吧的嘞滴]|行吧)[，。 ]+(?:那(?=[补交去学开]))?|啊？|那?(?:再|重新)[设定]一[下个]|对了|那就|好了|请?[自从].{1,3}起(?=[，。 ]|$)|我说的是提醒|不是[^，。]{1,6}[，。 ]+是?)+|(?:[，。？！ 吧呗啊哈呀]|吗(?=，我?怕|。?$)|行[不吗]行?|好[不吗]好?|可以[不吗]|谢谢|我?(?:怕|别)(?:我|到时候|又)?(?:忙|一忙起来就)?忘[了记]+|我记性不好)+$"
+    "^(?:[，。 ]|那个(?=[，。 ]|$)|我是说|晕(?![车船])|唉|哎呀?|哦|嗯|(?:好[吧的嘞滴]|行吧)[，。 ]+(?:那(?=[补交去学开]))?|啊？|那?(?:再|重新)[设定]一[下个]|一次(?!性)|对了|那就|好了|请?[自从].{1,3}起(?=[，。 ]|$)|我说的是提醒|不是[^，。]{1,6}[，。 ]+是?)+|(?:[，。？！ 吧呗啊哈呀]|吗(?=，我?怕|。?$)|行[不吗]行?|好[不吗]好?|可以[不吗]|谢谢|我?(?:怕|别)(?:我|到时候|又)?(?:忙|一忙起来就)?忘[了记]+|我记性不好)+$"
 )
 _ONLY_WHEN = phrase(f"(?:{DAY}|{PART}|{TIME}|[，。 ])+")
 _EVERY_WEEK = phrase("每(?:个?(?:周|星期|礼拜))([一二三四五六日天])")
+_MIDNIGHT = phrase("(?:晚上?|夜里|半夜)(?:12|十二)[点:]")
 _EVERY_MONTH = phrase("每个?月")
 _IN = phrase(f"({LENGTH})[之以]?后|[过等]({LENGTH})")
 
@@ -59,6 +60,8 @@ def own_reminder(said: Said) -> Slots:
         hour = f"{said.at:%H:%M}"
     if day is None and hour is not None and "再" in when.words and not _A_PART_OF_THE_DAY.search(said.words):
         hour = _this_evening(said, hour)
+    if hour is not None and hour.startswith("12") and _MIDNIGHT.search(said.words):
+        day, hour = (day or said.today) + timedelta(days=1), f"00{hour[2:]}"
     if day is None and hour is not None:
         day = said.today + timedelta(days=hour <= f"{said.at:%H:%M}")
     rest = said.text.replace(asking[0], "", 1) if asking is not None else said.text

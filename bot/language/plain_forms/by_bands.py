@@ -167,3 +167,13 @@ def _with_who_was_away(bands: Bands, begins: int) -> str:
         elif is_away and not is_everybody:
             text = text[: band.start] + bands.marks_of(bands.due(band)) + text[band.end :]
     return text
+
+
+_PUT_RIGHT = phrase("(?:不对|错了|[哦啊，。 ])*")
+
+
+def is_only_a_share(bands: Bands) -> bool:
+    """一组是8个: it tells how many of some came, and nothing of the others."""
+    begins, everybody = _PUT_RIGHT.match(bands.said.text), frozenset(bands.members)
+    share = _share(bands, begins.end(), everybody, ()) if begins else None
+    return share is not None and share.people < everybody and not bands.said.text[share.end :].strip("。")

@@ -89,7 +89,7 @@ def who_came(counts: Values, missing: dict[str, int], parts: PartsPlayed) -> Who
 
 
 _THOSE_NAMED = phrase(
-    f"{NAME}(?:同志)?(?:[，、和跟与及 ]*(?:还有)?{NAME}(?:同志)?)*(?:今天|昨天|几[个位]|[他她]们|[都也全已经就])*(?=[到来在参])"
+    f"{NAME}(?:同志)?(?:[，、和跟与及 ]*(?:还有)?{NAME}(?:同志)?)*(?:今天|昨天|其实|确实|几[个位]|[他她]们|[都也全已经就])*(?=[到来在参])"
 )
 
 

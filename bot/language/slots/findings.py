@@ -12,7 +12,7 @@ from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.terms import AT_ONCE, any_term, has_term, term_apart, term_named, without_term
 
-NOT_GRAVE = "(?:不算?是?[很太]?|没有?那么|算不上)严重|问题不大"
+NOT_GRAVE = "(?:不算?是?[很太]?|没有?那么|算不上|别算)严重了?|严重倒?(?:不至于|谈不上|算不上)|问题不大"
 _SEVERITIES = (
     ("grave", phrase("严重(?!不足|雷同|违[纪法]案)|重大问题|性质恶劣")),
     ("serious", phrase("较重|较为?严重|比较(?:严)?重|偏重|较大")),
@@ -300,6 +300,7 @@ _PUT_RIGHT = phrase(
 
 _NOT_SO_BAD = phrase(
     "(?:不构成|不属于?|够不上|谈不上|[未没]达到)[严较]重|不[是算按](?:一般|较重)(?=问题|[，。]|$)"
+    "|(?:本来|本该|按理)[该应算是定]*(?:较重|严重)(?=.*(?:一般|较重))"
 )
 
 
