@@ -20,7 +20,9 @@ def is_a_yes(rest: str) -> bool:
     return _SO_BE_IT.fullmatch(rest) is not None
 
 
-_NO_REMINDER = phrase("(?:不[是对][，。 ]?){1,3}不[要用]提醒(?:我)?了[。！]?")
+_NO_REMINDER = phrase(
+    "(?:不[是对][，。 ]?){1,3}不[要用]提醒(?:我)?了[。！]?|(?:[^，。]{2,8}，){0,2}刚才?的?(?:那个)?提醒不[要用]了[。！]?"
+)
 
 
 def wants_no_reminder(words: str) -> bool:

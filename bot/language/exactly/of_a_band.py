@@ -44,7 +44,9 @@ def of_a_band(said: Said, members: Callable[[], Sequence[Person]], read: Read) -
     if len(said.text) > LONGEST or said.puts_a_question or TURNS.search(said.text):
         return None
     if _MAY_TELL.search(said.text):
-        return _told(Bands(said, members()), read) if said.speaker.offices else None
+        return (
+            _told(Bands(said, members()), read) if said.speaker.offices and not said.speaker.roles else None
+        )
     if not _A_DEED.search(said.words) or said.has(_IS_OF_MORE):
         return None
     return _done(Bands(said, members()), read)
@@ -57,14 +59,14 @@ def _told(bands: Bands, read: Read) -> Understanding | None:
     band = bands.at(before.end()) if before else None
     behind = _ITS_WORDS if before and before["first"] else _THEN_IT_TELLS
     words = behind.fullmatch(said.text, band.end) if band else None
-    if band is None or words is None or band.is_by_name:
+    if band is None or words is None or band.is_by_name or band.people == (said.speaker,):
         return None
     if not band.excepts and not _IS_NO_CIRCLE.search(said.text, band.start, band.end):
         return None
     if any(BUT in one.slots or BESIDE in one.slots for one in read(said.words).readings):
         return None
     group = band.people[0].group
-    if set(band.people) == {one for one in bands.members if one.group == group}:
+    if group and set(band.people) == {one for one in bands.members if one.group == group}:
         found = read(f"通知第{group}党小组，{said.marks.plain(words[1])}")
     else:
         names = "、".join(one.name for one in band.people if one != said.speaker)
@@ -75,7 +77,7 @@ def _told(bands: Bands, read: Read) -> Understanding | None:
 def _done(bands: Bands, read: Read) -> Understanding | None:
     said = bands.said
     each = list(bands.all())
-    if not any(map(_is_more_than_names, each, [said] * len(each))):
+    if not any(_is_more_than_names(one, said) for one in each):
         return None
     if not all(one.is_by_name or _took_part(one, bands) for one in each):
         return None

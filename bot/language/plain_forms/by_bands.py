@@ -126,6 +126,10 @@ def _share(bands: Bands, at: int, expected: frozenset[Person], before: Sequence[
 def _in_all(others: Bands, shares: Sequence[_Share], expected: Sequence[Person]) -> str | None:
     """What stands for all of them. `others` are the rest of the words; None where it is best left as it was said."""
     said = others.said
+    by_number = [person for one in shares if one.came is not None for person in one.people]
+    if len(set(by_number)) < len(by_number):
+        return ""  # some are counted twice
+    shares = [one for one in shares if one.came is not None or not one.people <= set(by_number)]
     named = [one for one in said.known() if one in expected]
     told = frozenset(one for share in shares for one in share.people)
     spoken_for = {one.group for one in named} if said.has(_IS_AWAY) or "差" in said.text else set()

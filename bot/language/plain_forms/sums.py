@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable
 
-from bot.language.marking.marks import LENGTH, NUMBER, MarkKind
+from bot.language.marking.marks import LENGTH, NUMBER, PERIOD, MarkKind
 from bot.language.marking.said import Said
 from bot.language.marking.times import Length
 from bot.language.phrase import phrase
@@ -12,6 +12,8 @@ A_DAYS_STUDY, HOUR = 12 * 60, 60
 _IS_SO_LONG = phrase("[学看读补]|志愿|培训")
 _HOW_MANY = f"(?<![第头后这那])(?P<n>{NUMBER})"
 _ROUGHLY = phrase(f"(?<={LENGTH})(?:左右|上下(?![午班])|多一?点儿?|多{NUMBER}点儿?|出头|不止|的样子)")
+_SO_FAR = phrase(f"[，（ ]{PERIOD}(?:累计|[一总]共|已经?)+(?:自?学了?|有)?{LENGTH}了?）?")
+"""本月累计4小时 is not how long this one was."""
 _SUMS: tuple[tuple[re.Pattern[str], Callable[[float, int, int], float]], ...] = (
     (phrase(f"{_HOW_MANY}(?:[次回遍]，?各|个)(?P<it>{LENGTH})"), lambda n, it, _unit: n * it),
     (phrase(f"(?P<it>{LENGTH})[×xX*](?P<n>{NUMBER})"), lambda n, it, _unit: n * it),
@@ -32,6 +34,7 @@ def with_one_length(said: Said) -> Said:
     if not said.marks.has(MarkKind.LENGTH) or not _IS_SO_LONG.search(said.words):
         return said
     text = _ROUGHLY.sub("", said.text)
+    text = _SO_FAR.sub("", text) if len(re.findall(LENGTH, text)) > 1 else text
     for words, way in _SUMS:
         if (found := words.search(text)) and (minutes := _minutes(said, found, way)):
             text = text.replace(found[0], said.marks.put(MarkKind.LENGTH, Length(minutes), f"{minutes}分钟"))
