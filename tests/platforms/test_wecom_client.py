@@ -176,6 +176,16 @@ async def test_what_has_no_room_on_a_card_stands_in_its_words(clock: StandingClo
         assert bubble.card["sub_title_text"] == f"记录：李娜\n{note}"
 
 
+async def test_a_short_note_of_two_lines_keeps_them_apart(clock: StandingClock) -> None:
+    note = "内容：明天交表\n上班时间以外不发消息，所以顺延了。"
+    async with meet(clock) as met:
+        await met.messenger.send(TO, Reply("文字", card=replace(CARDS["buttons"], note=note)))
+        (bubble,) = met.api.phones.of("zhangming")
+        assert bubble.card is not None
+        assert bubble.card["sub_title_text"].endswith(note)
+        assert "desc" not in bubble.card["main_title"]
+
+
 async def test_a_card_is_updated_once_with_its_code_and_a_message_recalled(clock: StandingClock) -> None:
     async with meet(clock) as met:
         receipt = await met.messenger.send(TO, Reply("文字", card=CARDS["buttons"]))

@@ -52,8 +52,13 @@ def task_id(text: str) -> str:
 
 def _note(card: Card) -> str:
     """A long one stands in the subtitle, on the cards that have one."""
-    moved = len(card.note) > NOTE and bool(card.buttons or not card.submit)
+    moved = _is_long(card.note) and bool(card.buttons or not card.submit)
     return "" if moved else _cut(card.note, NOTE)
+
+
+def _is_long(note: str) -> bool:
+    """Under the title there is one line: a second would run on from the first."""
+    return len(note) > NOTE or "\n" in note
 
 
 def _buttons(card: Card) -> Json:
@@ -86,7 +91,7 @@ def _in_words(card: Card) -> str:
         for place, (name, value) in enumerate(card.facts)
         if place >= MAX_FACTS or len(value) > VALUE
     ]
-    note = card.note if len(card.note) > NOTE else ""
+    note = card.note if _is_long(card.note) else ""
     return "\n".join(filter(None, [card.subtitle, *left, note]))
 
 
