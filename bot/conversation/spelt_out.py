@@ -14,6 +14,7 @@ from bot.conversation.while_asked import is_a_fresh_question
 from bot.domain import permissions
 from bot.domain.activity import Event, State
 from bot.domain.case import Stage
+from bot.language.cards.few_words import only_its_length
 from bot.language.cards.no_answer_yet import MAY_BE_ROUNDABOUT, bare_answer, is_the_reason
 from bot.language.context import by_the_card, exempt, near_it, whole_house
 from bot.language.context.asked_for_him import MAY_BE_FOR_HIM, as_his_question
@@ -41,6 +42,7 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
         _as_an_answer,
         _of_who_has_it,
         _with_their_signs,
+        _to_its_service,
         _of_his_pause,
         _of_his_verdict,
         _with_its_month,
@@ -111,6 +113,17 @@ def _with_their_signs(heard: Heard, listener: Listener, work: Work) -> Heard:
     if work.pending.get(str(incoming.address)) or not all(map(str.isdigit, is_by_place)):
         return heard
     return _as_if_said(with_their_signs(clean(words), numbers), heard, listener)
+
+
+def _to_its_service(heard: Heard, listener: Listener, work: Work) -> Heard:
+    incoming, readings = heard.incoming, heard.sense.understanding.readings
+    if heard.speaker is None or incoming.tap or [one.intent for one in readings] != [Intent.LOG_ACTIVITY]:
+        return heard
+    words = only_its_length(listener.reader(heard.roster).marked(heard.text, heard.speaker, incoming.at))
+    card = work.pending.get(str(incoming.address)) if words else None
+    shown = waits(card).readings if card and card.shown and card.expires_at > incoming.at else ()
+    is_of_it = [one.slots.get("activity") for one in shown] == [readings[0].slots.get("activity")]
+    return _as_if_said(words, heard, listener) if is_of_it else heard
 
 
 def _of_his_pause(heard: Heard, listener: Listener, work: Work) -> Heard:

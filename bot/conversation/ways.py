@@ -78,6 +78,7 @@ from bot.conversation.router import Message
 from bot.conversation.same_branch import of_somebody_there
 from bot.conversation.signed_for import after_the_session, all_but_some, all_the_rest, himself_at_least
 from bot.conversation.spoken_of import of_the_last_answer
+from bot.conversation.still_of_dues import of_no_meeting
 from bot.conversation.struck_out import to_be_voided, under_another_kind
 from bot.conversation.studied_otherwise import studied_otherwise
 from bot.conversation.study_to_come import with_its_chair, with_something_else
@@ -108,6 +109,7 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 
 TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     another_file,
+    of_no_meeting,
     of_the_one_to_come,
     of_the_one_not_held,
     _however_read(within_its_topic),

@@ -4,7 +4,7 @@ The weights have little to go by in so few, and lean to what is said to a card m
 """
 
 from bot.language.intents import Intent, Reading, Understanding, Waiting
-from bot.language.marking.marks import BRANCH, DAY, ITEM, NAME, NUMBER, PERIOD
+from bot.language.marking.marks import BRANCH, DAY, ITEM, LENGTH, NAME, NUMBER, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import WORDS
@@ -77,3 +77,12 @@ def _may_be_its_matter(said: Said, card: Reading) -> bool:
     is_its_verb = "交" in said.words or ("发" in said.words and card.slots.get("what") == "remind_me")
     is_of_another_day = has_a_term and is_its_verb and said.first(DAY) is not None
     return is_handed_in or is_a_step or is_of_another_day
+
+
+_ITS_KIND_AND_LENGTH = phrase(f"(?:是|算|记)?志愿(?:服务)?[，： ]?({LENGTH})。?")
+
+
+def only_its_length(said: Said) -> str:
+    """志愿服务，仨小时, to the card of one: it is no other service, of today."""
+    found = _ITS_KIND_AND_LENGTH.fullmatch(said.text)
+    return said.marks.plain(found[1]) if found else ""

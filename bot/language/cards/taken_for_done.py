@@ -28,6 +28,8 @@ def _is_of(question: Reading, deed: Reading) -> bool:
     asked, told = question.slots, deed.slots
     if deed.intent is Intent.LEAVE:
         return question.intent is Intent.QUERY_OWN and asked.get("what") == "leave" and "name" not in told
+    if deed.intent is Intent.MAKE_UP:
+        return question.intent is Intent.QUERY_OWN and asked.get("what") == "make_up" and "name" not in told
     if deed.intent is Intent.LOG_DUES:
         return asked.get("duty") == "dues"
     if deed.intent in _PROBLEMS:

@@ -24,3 +24,8 @@ def month_of_dues(shown: str) -> str:
     """Of a short answer about the dues of one month; else empty."""
     months = set(_MONTH_OF_DUES.findall(shown)) if shown.count("\n") <= 1 else set()
     return months.pop() if len(months) == 1 else ""
+
+
+def keeps_no_sums(shown: str) -> bool:
+    """The last answer has said that nobody's own dues are recorded."""
+    return shown.startswith("知道了。个人的党费")

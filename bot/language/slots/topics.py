@@ -242,7 +242,7 @@ def _readable(said: Said, words: str) -> str:
 
 def place(said: Said) -> str | None:
     """Where: after 地点, 在…, 去…, or a room's name."""
-    said = said.part(_TAKEN.sub("", said.text))
+    said = said.part(_TAKEN.sub("", said.text).replace("到时候", "，"))
     for found in PLACE.finditer(said.text):
         words = said.plain(next(value for value in found.groupdict().values() if value))
         words = re.sub(
