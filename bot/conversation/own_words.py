@@ -73,7 +73,9 @@ def in_own_words(message: Message, work: Work) -> Reply | Proposal:
     )
     remarks = put_off.remarks(message, words)
     if is_passed_on:
-        return Proposal(f"转告{whom}", (*later, ("内容", words)), message.slots, "\n".join(remarks))
+        few = wording.people(_names(message, [one.person for one in meant]))  # A long title is cut.
+        whole = [("名单", whom)] if few != whom else []
+        return Proposal(f"转告{few}", (*whole, *later, ("内容", words)), message.slots, "\n".join(remarks))
     note = "\n".join([f"内容：{words}", *_remarks(message, circles), *remarks])
     spared = [("不发", wording.listed(message.slots[BUT]))] if BUT in message.slots else []
     listed = wording.listed(one.person.name for one in found[:MOST_NAMES]) + "等" * (len(found) > MOST_NAMES)
@@ -119,6 +121,11 @@ def _nudges(circle: Message, work: Work) -> list[Nudge]:
     return notices_in_words.to_secretaries(work, by, words, circle.today, posts_told(circle))
 
 
+def _names(circle: Message, people: Sequence[Person]) -> list[str]:
+    known = circle.roster if circle.sender.roles else circle.roster.ever_in(circle.sender.branch)
+    return [namesakes.told_apart(known, one) for one in people]
+
+
 def _name_of(circle: Message, people: Sequence[Person]) -> str:
     to, only = circle.slots.get(TO), circle.slots.get(ONLY)
     if WHO in circle.slots:
@@ -131,8 +138,7 @@ def _name_of(circle: Message, people: Sequence[Person]) -> str:
         branches = f"{these(only, circle.roster.branches)}的" if only else "各支部"
         return branches + ("全体党员" if to == MEMBERS else called(posts_told(circle)))
     if to == PASSED_ON:
-        known = circle.roster if circle.sender.roles else circle.roster.ever_in(circle.sender.branch)
-        return wording.listed(namesakes.told_apart(known, one) for one in people)
+        return wording.listed(_names(circle, people))
     if len(people) <= MOST_NAMES:
         return wording.listed(one.name for one in people)
     group = circle.slots.get("group")
