@@ -15,6 +15,7 @@ _PLACE = (
     f"|(?P<last>后者|(?:后[面头]|最后)那{_ONE})|(?P<back>倒数)?第(?P<nth>{_N}){_ONE}|(?P<middle>中间的?那?一?{_ONE})"
     f"|(?P<ends>一头一尾|首尾|头尾)(?:那?两{_ONE})?|编号最(?P<size>[小大])的?(?:那一?{_ONE})?|(?P<parity>[单双奇偶])数?号的?"
     f"|(?P<number>[0-9]{{1,3}})号(?:(?P<others>[以之]外)|(?P<too>及)?(?P<side>[之以]?[前后][面头]?)(?=的))的?(?:(?P<many>{_N}){_ONE})?"
+    f"|(?P<with_next>[0-9]{{1,3}})号[和跟与及]它?的?(?P<next>[前后][面头]?的?那一?|[上下]一){_ONE}"
     f"|不是(?P<not_it>[0-9]{{1,3}})号的|(?P<one>[0-9]{{1,3}})号[和与、]?(?P<other>[0-9]{{1,3}})号[之中]间的?(?:那一?{_ONE})?)"
 )
 _ROLL = "(?P<roll>[0-9]{1,3}号?(?:[、和到至][0-9]{1,3}号?)+|[一-鿿]{2,3}(?:、[一-鿿]{2,3})+(?=的请?假))(?P<of_leave>的请?假)?"
@@ -45,7 +46,9 @@ class SomeOfARow(NamedTuple):
     @property
     def goes_by_a_list(self) -> bool:
         """Nothing but their order tells them, so a list that he has just been shown has the first claim."""
-        return not any(self.found.group("roll", "his", "size", "parity", "number", "not_it", "one"))
+        return not any(
+            self.found.group("roll", "his", "size", "parity", "number", "not_it", "one", "with_next")
+        )
 
     def in_full(self, his: Sequence[str]) -> str:
         """With their numbers or names; `his` are those that lie before him. Empty where that picks none, or all."""
@@ -103,11 +106,14 @@ def _by_their_numbers(place: re.Match[str], row: list[str]) -> list[str]:
         return row[:1] if place["size"] == "小" else row[-1:]
     if place["parity"]:
         return [one for one in row if int(one) % 2 == (place["parity"] in "单奇")]
-    named = [one for one in place.group("number", "not_it", "one", "other") if one]
+    named = [one for one in place.group("number", "not_it", "one", "other", "with_next") if one]
     if not set(named) <= set(row):
         return []  # it may be a day
     if place["one"]:
         return row[row.index(named[0]) + 1 : row.index(named[1])]
+    if place["next"]:
+        first = row.index(named[0]) - (place["next"][0] in "前上")
+        return row[first : first + 2] if 0 <= first < len(row) - 1 else []
     if not place["side"]:
         return [one for one in row if one not in named]
     away = row if "后" in place["side"] else row[::-1]

@@ -8,7 +8,7 @@ from typing import Any
 from bot.language.marking import times
 from bot.language.marking.days import LAST, WEEKDAYS, Counted, Day, DaySpan
 from bot.language.marking.feast_days import mark_feast_days
-from bot.language.marking.marks import DAY, EVENT, NAME, PART, MarkKind, Marks
+from bot.language.marking.marks import DAY, EVENT, NAME, PART, PERIOD, MarkKind, Marks
 from bot.language.marking.numbers import small
 from bot.language.marking.same_week import in_their_week
 from bot.language.phrase import phrase
@@ -72,6 +72,9 @@ _HELD_INSTEAD = phrase(
 )
 A_FORTNIGHT = 14
 _ITS_EVE = phrase(f"({DAY})的?([前后])一天")
+_A_WEEK_ON = phrase(f"({DAY})的({PERIOD})(?!的?[都也])")
+_THE_NEXT_WEEK = phrase(f"下一个?{_WEEK}")
+A_WEEK = 7
 
 
 def mark_dates(text: str, marks: Marks) -> str:
@@ -87,6 +90,7 @@ def mark_dates(text: str, marks: Marks) -> str:
     marked = _TWO_DAYS.sub(lambda found: _merge(found, marks), marked)
     marked = _GOES_ON_FROM_IT.sub(lambda found: _from_that_day(found, marks), marked)
     marked = _THAT_DAY.sub(lambda found: _as_named(found, marks), marked) if "当天" in text else marked
+    marked = _A_WEEK_ON.sub(lambda found: _a_week_on(found, marks), marked)
     marked = in_their_week(marked, marks)
     marked = _HELD_INSTEAD.sub(lambda found: _of_that_month(found, marks), marked)
     marked = _SIDE_BY_SIDE.sub(lambda found: _of_that_month(found, marks), marked)
@@ -137,6 +141,14 @@ def _beside(found: re.Match[str], marks: Marks) -> str:
     """下周三的前一天"""
     day = replace(marks.value(found[1]), then=Counted(-1 if found[2] == "前" else 1))
     return marks.put(MarkKind.DAY, day, marks.plain(found[0]))
+
+
+def _a_week_on(found: re.Match[str], marks: Marks) -> str:
+    """下周五的下一周: to be shown first, for another day of that week may be meant."""
+    day = marks.value(found[1])
+    if day.then is not None or not _THE_NEXT_WEEK.fullmatch(marks.plain(found[2])):
+        return found[0]
+    return marks.put(MarkKind.DAY, replace(day, then=Counted(A_WEEK), worked_out=True), marks.plain(found[0]))
 
 
 _OF_A_TERM = phrase("[之以]?前?(?:来不及|完不成|[改弄]不完|交不了|就?到期)")
