@@ -59,7 +59,7 @@ def dues(said: Said) -> list[Reading]:
         slots["unpaid"] = number
     elif len(said.questions) > asked:
         pass  # somebody was named who is not known: the question is asked, nothing is concluded
-    elif _somebody_owes(said) or said.has(_ONLY_SOME):
+    elif _somebody_owes(said) or said.has(_ONLY_SOME) or said.has(_THE_REST_OWE):
         said.ask("请问还有谁没交党费？")
     else:
         slots["present"] = "all"
@@ -100,12 +100,15 @@ def _somebody_owes(said: Said) -> bool:
 _ONLY_SOME = phrase(
     f"^(?!.*[都全齐]).*收[了到]{NUMBER}个?人的?。?$|^[^，。和、]*{NUMBER}(?:党?小)?组的?[收交]齐了。?$|(?:基本上?|差不多|大部分|快要?)都?[收交缴]?[齐完]了?。?$"
     f"|^(?!.*(?:[都全齐完清]|{LENGTH})).*(?:[才就只]有?(?:几个|{NUMBER}半|一半|支委|[收交]到?了?{NUMBER})|陆续|七七八八|[收交缴]了{NUMBER}(?:%|个人。?$))"
-    f"|^(?!.*(?:{NAME}|其[他余]|组.*组)).*(?:支委们?|组长们?)[都全]?[交缴]齐?了。?$|只有[^，。]*[交缴]了，?(?:其[他余]|别|剩下)的?人?还?都?没"
+    f"|^(?!.*(?:{NAME}|其[他余]|组.*组)).*(?:支委们?|组长们?)[都全]?[交缴]齐?了。?$"
     f"|^(?!.*{NAME}).*(?:支委|组长|委员)们?还?没[交缴]"
     "|在职的都[交缴]了。?$|不是都[收交缴]了。?$|陆续在?[收交缴]中?。?$|(?:大部分|大?多数)人?都?已?[收交缴]了。?$"
     f"|^[^齐]*[收交缴](?:了|到了?|上来了?)(?:{NUMBER}[大小]?[半成]|一[大小]?半|[七八九]成|[一大]部分|大半|一些)多?。?$"
 )
-_THE_REST_OWE = phrase("[交缴]了，?(?:其[他余]|别|剩下)的?(?:人|同志)?还?都?还?没")
+_THE_REST_OWE = phrase(
+    "[交缴收齐给转]我?了[，； ]?(?:其[他余它]|别|剩[下余])的?(?:人|同志|党员)?[还都也]*[没未]有?(?:[交缴收给转]|呢?。?$)"
+)
+"""Those who are named have paid; not 其他人都没问题."""
 _OF_SO_MANY = phrase(
     f"(?:应[交缴收]({NUMBER})[个名]?人[， ]?实[交缴收]|({NUMBER})个?人[里中，]?[只才]?[交缴收]了)({NUMBER})(?:[个名]人?|人)"
 )
