@@ -10,7 +10,7 @@ from bot.affairs.study import is_study_day
 from bot.affairs.today import began_last_time, held_for, hours, is_for, on_now, to_attend
 from bot.chat import Reply
 from bot.conversation.router import Message, Proposal, Question, Router
-from bot.conversation.slots import day_of, event_of
+from bot.conversation.slots import day_of, event_of, next_day_of_that_name
 from bot.domain.activity import EVENT_NAMES, THERE, Activity, Event, State
 from bot.domain.people import Person
 from bot.domain.refusal import NothingToCheckIn
@@ -102,12 +102,23 @@ def _is_not_of_the_committee(message: Message, work: Work) -> bool:
 def _planned_for_later(message: Message, work: Work) -> Activity | None:
     """党课我去, two days before it: no second one is made up for today."""
     event, today, by = event_of(message), message.today, message.sender
-    if event in (None, Event.FRIDAY_STUDY) or day_of(message) is not None:
+    if event in (None, Event.FRIDAY_STUDY):
         return None
+    if (on := day_of(message)) is not None:
+        return _planned_for_that_day(message, on, work) if on < today else None
     coming = [
         one for one in work.records.find(by.branch, today, today + SOON, event=event) if is_for(work, one, by)
     ]
     return coming[0] if coming and coming[0].held_on > today else None
+
+
+def _planned_for_that_day(message: Message, past: date, work: Work) -> Activity | None:
+    """22号支委会我在: none is known of the last 22nd, and one is planned for the next."""
+    branch, event = message.sender.branch, event_of(message)
+    if message.answers or message.tap or work.records.on_day(branch, past, event):
+        return None
+    coming = next_day_of_that_name(message, past)
+    return next(iter(work.records.on_day(branch, coming, event)), None) if coming else None
 
 
 def _called_off(message: Message, work: Work) -> Activity | None:

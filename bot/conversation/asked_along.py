@@ -101,7 +101,7 @@ class AskedAlong:
     def _after_all(self, usual: Tried) -> Reply:
         """The card of a deed that the question has drowned. Raises Unwanted where it is none."""
         card = self._deed(is_pieced=True)
-        if not all(map(self.halves.may_mean, card.waits)):
+        if not all(map(self.halves.may_mean, card.waits)) or self._asks_who_owes():
             raise Unwanted
         is_new = replies.proposes_something_new(card.reply.text) and not any(map(self._is_known, card.waits))
         if self.halves.only_recalls or card.wrote or not is_new:
@@ -109,6 +109,10 @@ class AskedAlong:
         is_answered = not usual.waits and replies.tells_something(usual.reply.text)
         both = self._with_its_answer(card.reply, must_be_sure=is_answered)
         return both or (joined([usual.reply, card.reply]) if is_answered else self._left_open(card.reply))
+
+    def _asks_who_owes(self) -> bool:
+        """党费收了，李强交了，其他人还没: the last words are no question, and without them all have paid."""
+        return self.whole.asked is not None and self.whole.readings[0].intent is Intent.LOG_DUES
 
     def _is_known(self, deed: Reading) -> bool:
         """A leave or a plan that stands is what the question is about; and who tells of a leave has not granted it."""

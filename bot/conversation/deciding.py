@@ -30,6 +30,7 @@ from bot.language.context.verdicts import (
     reason,
     until,
     verdict,
+    with_its_terms_alone,
     without_what_is_put_off,
 )
 from bot.language.exactly.procedure import asks_about_one, asks_how_it_stands
@@ -250,7 +251,8 @@ def _reading(one: ToDecide, said: Said, said_to_it: Verdict, *, certain: bool) -
     if day is None and one.matter is Matter.EXTENSION and said_to_it is Verdict.YES and one.case.request:
         others = _days_beside(said, one.case.item.number) - {one.case.request.until}
         if others:  # a day is named, and it is not the one that was asked for: he sees which is taken
-            day, certain = max(others), False
+            terms = others & _days_beside(with_its_terms_alone(said), one.case.item.number)
+            day, certain = max(terms, default=None), False
     length = (
         how_long(said) if day is None and one.matter is Matter.EXTENSION and said_to_it is Verdict.YES else {}
     )

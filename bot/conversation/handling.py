@@ -20,6 +20,8 @@ from bot.conversation import (
 )
 from bot.conversation.alarms import each_reminder
 from bot.conversation.at_odds import at_odds
+from bot.conversation.away_longer import for_all_that_time, still_expected
+from bot.conversation.by_themselves import NOTED
 from bot.conversation.chasing import by_his_name
 from bot.conversation.decider_urged import to_verify_it
 from bot.conversation.down_the_list import of_the_listed
@@ -54,6 +56,7 @@ from bot.conversation.with_its_words import step_with_its_words
 from bot.domain.refusal import Refusal
 from bot.language.choice.labels import named
 from bot.language.choice.offering import is_shown_anyway
+from bot.language.choice.unreal import wants_nothing_done
 from bot.language.context.replies import is_at_a_loss
 from bot.language.context.wavering import Wavers
 from bot.language.intents import (
@@ -69,6 +72,7 @@ from bot.language.intents import (
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.marking.problem_cues import ProblemCue
+from bot.language.text.normalise import clean
 from bot.store.work import Work
 
 
@@ -78,6 +82,10 @@ def own_matter(
     """What is said for its own sake: asked about where something is missing, else given to its handlers."""
     if contradiction := at_odds(message, understanding, work):
         return Reply(contradiction, aside=wording.IN_PRIVATE)
+    if understanding.readings[:1] and understanding.readings[0].slots.get("kind") == NOTED:
+        return together(message, understanding.readings, work)
+    if wants_nothing_done(clean(message.text)):
+        return Reply(wording.LEFT_AS_IT_WAS)
     as_said = message
     with_words = () if understanding.turned else step_with_its_words(message, understanding, work)
     if understanding.stands and message.says(ProblemCue.PLEADS_FOR_TIME) and not understanding.turned:
@@ -167,7 +175,7 @@ def _or_the_nearest(message: Message, understanding: Understanding, work: Work, 
 
 def _one_matter(message: Message, understanding: Understanding, work: Work, *, may_write: bool) -> Reply:
     understanding = in_its_time(message, in_scene(message, understanding, work, message.reader), work)
-    understanding = last_year.where_it_is_meant(message, understanding, work)
+    understanding = for_all_that_time(message, last_year.where_it_is_meant(message, understanding, work))
     understanding = in_doubt.offered(
         message, understanding, message.routes.get((*understanding.readings, message.reading)[0])
     )
@@ -190,6 +198,8 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
         if reply.card is not None and (left_out := meetings_left_out(message, readings, work)):
             return joined([Reply(left_out), reply])
         undone = left_undone(message, readings) if reply.card is None else ""
+        if expected := still_expected(message, readings, work):
+            reply = joined([Reply(expected), reply] if reply.card else [reply, Reply(expected)])
         return joined([reply, Reply(undone)]) if undone else reply
     route = route_of(message, message.reading)  # what is not open here need not be asked about
     several_planned = route.knows and asked.lacks == "date" and len(readings) > 1

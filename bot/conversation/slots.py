@@ -45,6 +45,11 @@ def month_without_its_day(message: Message) -> int | None:
     return month if month != message.today.month else None
 
 
+def next_day_of_that_name(message: Message, past: date) -> date | None:
+    """22号, 周二: the one to come, where it was taken for one that has been."""
+    return message.reader.marked(message.text, message.sender, message.at).other_day_of_that_name(past)
+
+
 def day_of(message: Message, slot: str = "date") -> date | None:
     """The day that was said."""
     return date.fromisoformat(message.slots[slot]) if slot in message.slots else None

@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from bot import wording
 from bot.affairs import problems
 from bot.affairs.study import is_study_day
+from bot.conversation.by_themselves import noted
 from bot.conversation.hearing import Heard, Listener, Sense
 from bot.conversation.last_exchange import FRESH
 from bot.conversation.not_of_it import is_a_guess
@@ -16,7 +17,7 @@ from bot.domain.activity import Event, State
 from bot.domain.case import Stage
 from bot.language.cards.few_words import only_its_length
 from bot.language.cards.no_answer_yet import MAY_BE_ROUNDABOUT, bare_answer, is_the_reason
-from bot.language.context import by_the_card, exempt, near_it, whole_house
+from bot.language.context import by_the_card, exempt, its_end, near_it, second_thought, whole_house
 from bot.language.context.asked_for_him import MAY_BE_FOR_HIM, as_his_question
 from bot.language.context.bare_numbers import BEFORE_A_VERDICT, with_their_signs
 from bot.language.context.his_pause import MAY_BE_OF_A_PAUSE, of_his_pause
@@ -24,7 +25,7 @@ from bot.language.context.last_but_one import MAY_COUNT_BACK, counted_back
 from bot.language.context.place_on_the_list import BY_ITS_PLACE, with_its_name
 from bot.language.context.replies import is_a_verdict_given
 from bot.language.context.subject import catchwords
-from bot.language.intents import WRITES, Intent, Understanding
+from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.branches import OWN
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said
@@ -34,6 +35,8 @@ from bot.store.work import Work
 
 A_MONTH, A_YEAR = 28, 360
 NO, UNDO = "取消", "撤销"
+_OF_A_PLAN = frozenset({Intent.PLAN_MEETING, Intent.MOVE_MEETING})
+_ONLY_ITS_BEGINNING = "预告只记开始时间，不记几点结束，这句话没有改动它。要让大家知道，请说“通知大家：……”。"
 
 
 def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
@@ -45,6 +48,8 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
         _to_its_service,
         _of_his_pause,
         _of_his_verdict,
+        _on_second_thought,
+        _without_its_end,
         _with_its_month,
         _with_its_labels,
         _with_its_branch,
@@ -144,6 +149,46 @@ def _of_his_verdict(heard: Heard, listener: Listener, work: Work) -> Heard:
     if incoming.tap or incoming.quoted or heard.text != NO or work.pending.get(str(incoming.address)):
         return heard
     return _as_if_said(UNDO if is_a_verdict_given(_shown_last(heard, work)) else "", heard, listener)
+
+
+def _on_second_thought(heard: Heard, listener: Listener, work: Work) -> Heard:
+    """Right after a deed that needed no card [decision 205]."""
+    incoming, words = heard.incoming, clean(heard.text)
+    if (
+        incoming.tap
+        or incoming.quoted
+        or incoming.address.chat
+        or not second_thought.MAY_BE_ONE.search(words)
+    ):
+        return heard
+    last = _shown_last(heard, work)
+    takes_it_back = any(one.intent is Intent.REVOKE for one in heard.sense.understanding.readings)
+    if not last or takes_it_back or work.pending.get(str(incoming.address)):
+        return heard
+    number = second_thought.problem_taken_back(words)
+    if number and f"已提交{number}号" in last:
+        return _as_if_said(f"撤回{number}号的提交", heard, listener)
+    if second_thought.is_taken_back(words) and second_thought.was_written(last):
+        return heard._replace(sense=Sense(Understanding((Reading(Intent.OTHER, {"kind": "mistake"}),))))
+    return _as_if_said(second_thought.with_its_unit(words, last), heard, listener)
+
+
+def _without_its_end(heard: Heard, listener: Listener, work: Work) -> Heard:
+    """A meeting is announced by its beginning: who tells when it ends moves nothing [decision 204]."""
+    incoming, by = heard.incoming, heard.speaker
+    if by is None or not by.offices or incoming.tap or not its_end.MAY_TELL_IT.search(heard.text):
+        return heard
+    said = listener.reader(heard.roster).marked(heard.text, by, incoming.at)
+    if not its_end.tells_only_its_end(said):
+        return heard
+    pending, readings = work.pending.get(str(incoming.address)), heard.sense.understanding.readings
+    of_the_card = waits(pending).readings if pending and pending.shown and not said.event() else ()
+    meant = of_the_card or readings
+    if {one.intent for one in meant} - _OF_A_PLAN or (not of_the_card and meant[0].slots.get("notify")):
+        return heard
+    if plan := its_end.the_plan_alone(said):
+        return _as_if_said(plan, heard, listener)
+    return heard._replace(sense=Sense(noted(_ONLY_ITS_BEGINNING), only_asks=True))
 
 
 def _with_its_labels(heard: Heard, listener: Listener, work: Work) -> Heard:

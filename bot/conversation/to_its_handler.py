@@ -18,6 +18,7 @@ from bot.conversation import (
 from bot.conversation.beside_the_subject import by_its_subject, by_what_it_tells
 from bot.conversation.completing import INSTEAD
 from bot.conversation.never_the_speakers import for_whom_it_is_told, whose_card
+from bot.conversation.not_yet_ruled import left_waiting
 from bot.conversation.router import Message, Proposal, Question, Route
 from bot.conversation.what_is_put_right import of_no_meeting
 from bot.conversation.whose_dues import not_of_his_branch
@@ -73,6 +74,8 @@ def handled(message: Message, work: Work) -> Reply | Proposal | Question:
         or of_no_meeting(message, work)
     ) is not None:
         return refused
+    if waits := left_waiting(message):
+        return Reply(waits)
     doubt = last_look.doubt(message)
     if doubt in last_look.LEFT_AS_IT_IS:
         return Reply(last_look.LEFT_AS_IT_IS[doubt])

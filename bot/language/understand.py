@@ -17,6 +17,7 @@ from bot.language.choice.carried_over import (
     with_its_day,
     with_their_branch,
     without_overruled,
+    without_their_total,
 )
 from bot.language.choice.judging import judged
 from bot.language.choice.kinds import kind
@@ -285,7 +286,8 @@ class Reader:
         if (meant := one_matter(whole, found)) is not None:
             whole.questions.clear()
             found = list(fill(whole.in_its_mood(), meant))
-        found = without_overruled(all_of_him(whole, on_each_day(whole, found)), whole.words)
+        found = without_their_total(whole, on_each_day(whole, found))
+        found = without_overruled(all_of_him(whole, found), whole.words)
         found = without_what_stays(whole, without_what_is_still_to_do(whole, as_one_leave(whole, found)))
         return _found(with_notice(found, whole.words) or [self._small_talk(whole)], whole)
 

@@ -10,8 +10,8 @@ from bot.language.intents import Asked, Intent, Reading
 from bot.language.marking import away
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Day, DaySpan, Tense, monday
-from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PART, PERIOD
-from bot.language.marking.said import FRIDAY, Said
+from bot.language.marking.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD
+from bot.language.marking.said import FRIDAY, Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.whose_leave import speaks_of_himself
 
@@ -93,13 +93,16 @@ _AFTER_THAT = phrase(
     "[，。； ]*(?:还|又|顺[便带]|[散开]完?会[以之]?后|会后|之后|然后|接着)[^，。；]*(?:[谈聊学][了过]|[谈聊学][^，。；]{1,4}了)"
 )
 _EARLY_THAT_DAY = phrase("[上中下]午|早上")
+_IN_THE_EVENING, EVENING = phrase("[，； ]*(?:晚上|夜里)"), 18
+"""Before that hour, an evening that is over is not today's."""
 _LATER_THAT_DAY = phrase(f"[，； ]*{PART}[^，。；]*(?:自学|[谈聊学]了)")
 
 
 def with_its_day(text: str, whole: Said) -> str:
     """昨天自学仨小时，还和张明谈了心: the day that has been named for the deed before it."""
-    is_later = _LATER_THAT_DAY.match(text) and _EARLY_THAT_DAY.search(
-        whole.marks.plain(whole.text.partition(text)[0])
+    is_later = _LATER_THAT_DAY.match(text) and (
+        _EARLY_THAT_DAY.search(whole.marks.plain(whole.text.partition(text)[0]))
+        or (whole.at.hour < EVENING and _IN_THE_EVENING.match(whole.marks.plain(text)))
     )
     goes_on = (_AFTER_THAT.match(text) or is_later) and not re.search(DAY, text)
     before = whole.text.partition(text)[0] if goes_on else ""
@@ -151,6 +154,27 @@ def on_each_day(said: Said, found: list[Reading]) -> list[Reading]:
     if len(days) < 2 or slots.get("date") not in days:
         return found
     return [Reading(found[0].intent, {**slots, "date": one}) for one in days]
+
+
+_OF_THEM_ALL = phrase(f"(?:[一总]共|共计|合计|加起来|加一[起块]儿?)(?:自?学习?了?|有|是)*({LENGTH})")
+_SEVERAL_DAYS = phrase(
+    f"^我?(?:{DAY}[和跟、到至]?{DAY}|[这前近](?:{LENGTH}|{NUMBER}天))，?(?:[一总]共|共计|合计|加)"
+)
+
+
+def without_their_total(said: Said, found: Sequence[Reading]) -> list[Reading]:
+    """昨天和前天一共学了三小时: of neither day is it known how long."""
+    total = _OF_THEM_ALL.search(said.text)
+    studies = [one for one in found if one.intent is Intent.LOG_STUDY]
+    are_several = len({one.slots.get("date") for one in studies}) > 1 or said.has(_SEVERAL_DAYS)
+    if total is None or not studies or not are_several or said.event():
+        return list(found)
+    minutes = [one.slots.get("minutes") for one in studies]
+    if set(minutes) != {said.marks.value(total[1]).minutes} or "每天" in said.words:
+        return list(found)
+    said.questions.clear()
+    said.ask("请问每天各学了多久？如“周一1小时，周二2小时”。")
+    return [reading(one.intent, **{**one.slots, "minutes": None}) if one in studies else one for one in found]
 
 
 def _may_be_repeated(one: Reading) -> bool:

@@ -112,10 +112,23 @@ def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Readin
         said.has(undone) or (one.intent is Intent.MAKE_UP and undone.search(said.words))
     ):
         return found
-    if one.intent is Intent.MAKE_UP and said.has(_DONE_ALL_THE_SAME):
+    if (one.intent is Intent.MAKE_UP and said.has(_DONE_ALL_THE_SAME)) or _was_done_by_then(said):
         return found
     said.questions.clear()
     return [Reading(Intent.OTHER, {"kind": NOT_YET})]
+
+
+_BY_THEN = phrase(f"({DAY}|{PERIOD}){PART}?就(?:整改|改|弄|补)[好完]成?了")
+
+
+def _was_done_by_then(said: Said) -> bool:
+    """昨天就改好了 is over; 明天就改好了 is a promise."""
+    found = _BY_THEN.search(said.text)
+    if found is None:
+        return False
+    when = said.part(found[1]).aside()
+    day, span = when.glance(Tense.FUTURE), when.span(Tense.FUTURE)
+    return day < said.today if day else span is not None and span["to"] < str(said.today)
 
 
 def _goes_there_soon(said: Said) -> bool:

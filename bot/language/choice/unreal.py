@@ -115,6 +115,12 @@ _ONLY_ONE_DAY = {
     Intent.APPLY_STAR: phrase("^(?:我们)?明年(?:争取|力争|再|要)[^，。]*。?$"),
     Intent.REGRADE_ITEM: phrase("^[^，。]*再不[^，。]{1,4}就"),
 }
+_NOTHING_AFTER_ALL = phrase(
+    "我?差一?点儿?就?把[^，。？]+了，(?:幸好|还好|幸亏|好在)没[有点按]?。?"
+    "|谁说的?[^，。？]+[，。？](?:当然|照常?|还是?|要)+开[啊的呀]?[。！]?"
+    "|[^，。；]+支部[^，。；]+，(?:这个|就)?(?:不[用必]记|别记|不算|不作为)问题了?。?"
+)
+"""差点就把支委会取消了，幸好没有; 谁说不开了，照开; …，不用记问题"""
 _GIVEN_UP = phrase("，(?:还是|后来|现在)(?:算了|不用了)。?$")
 _NO_FAULT = phrase(
     "^[^，。；]*(?:(?:并未|并无|无人?|不)(?:缺[漏席失项]?|遗漏|欠[缴交]|拖欠)|(?:(?<=齐全)，)?无[需须]整改)。?$"
@@ -128,6 +134,8 @@ def is_unreal(said: Said, deed: Intent) -> bool:
         return False
     if deed in REPORTS:
         return _has_not_been(said, deed) or (deed in _HAVE_NO_DAY_TO_CHECK and _is_still_to_come(said))
+    if wants_nothing_done(said.words):
+        return True
     if deed is Intent.ADD_FINDING:
         return _finds_no_fault(said)
     if deed in _ONLY_ONE_DAY and _ONLY_ONE_DAY[deed].search(said.words):
@@ -141,6 +149,11 @@ def is_unreal(said: Said, deed: Intent) -> bool:
         else "".join(clauses[:1])
     )
     return len(clauses) == 1 and bool(governed.search(words)) and not verb.search(governed.sub("", words))
+
+
+def wants_nothing_done(words: str) -> bool:
+    """Though its first clause alone would be an order."""
+    return _NOTHING_AFTER_ALL.fullmatch(words) is not None
 
 
 def _has_not_been(said: Said, deed: Intent) -> bool:

@@ -238,7 +238,7 @@ def _facts(one: Reading, free: Sequence[str]) -> list[dict[str, str]]:
 
 def _agree(one: Mapping[str, str], other: Mapping[str, str]) -> bool:
     """The scene may have added a day to either."""
-    compared = (name for name in one if name != "date" or name in other)
+    compared = (name for name in one if name != "date" or name in other or "from" in other)
     return all(other.get(name, "") == one[name] for name in compared)
 
 

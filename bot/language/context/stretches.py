@@ -7,7 +7,7 @@ from datetime import date
 from itertools import pairwise
 
 from bot.language.context.naming import Naming, Sort, Thing
-from bot.language.context.verdicts import Verdict, gives_time, is_withheld, verdict
+from bot.language.context.verdicts import Verdict, gives_time, is_still_open, is_withheld, verdict
 from bot.language.marking.marks import NAME
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
@@ -230,7 +230,7 @@ _BLUNT = (
     (
         Verdict.NO,
         phrase(
-            "[不莫别甭勿](?:能|予|给|得|要)?(?:[批准延缓成中]|同意|赞成|答应|过(?![^，。了])|行(?!不))|不可以|否[了掉决]|驳[了掉]|(?<![早辞清])退(?![休役伍])"
+            "[不莫别甭勿](?:能|予|给|得|要)?(?:[批准延缓成中]|同意|赞成|答应|(?<=不)给(?=了?$|了?[，。；])|过(?![^，。了])|行(?!不))|不可以|否[了掉决]|(?<![反辩批斑])驳(?![斥倒])|(?<![早辞清])退(?![休役伍])"
         ),
     ),
     (
@@ -261,6 +261,8 @@ def ruling(said: Said) -> Verdict | None:
     """Of words from which it is known what they are about, and which are shown before anything is written."""
     if said.asks and not _SENT_BACK.search(said.words):
         return None
+    if is_still_open(said.words):
+        return Verdict.LATER
     plainly, bluntly = verdict(said), ruled_in(said.words)
     if Verdict.NO in (plainly, bluntly) and not (bluntly is Verdict.YES and gives_time(said)):
         return Verdict.NO

@@ -6,7 +6,7 @@ from enum import Enum, auto
 
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days, as_items
-from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, PERIOD
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, PERIOD
 from bot.language.marking.mood import Mood, asks, mood
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -61,10 +61,39 @@ _YES = phrase(
 )
 
 
+_ONLY_IF = f"(?:要是|如果|假如|若是?|除非)[^，。；]*[，]?我?[就才再]给?[他她]?(?:{_GRANTS}|[批准过])[了吧]?"
+_IS_NO_NO = f"(?:不是|并非|没说)我?不给?[他她]?(?:{_GRANTS}|[批准])(?=[，。； ](?:只?是)?我?[^，。；]*(?:还没|再[说看议定]))"
+_IN_NO_HURRY = f"(?:别|不用?)[急忙]着?(?:{_GRANTS}|批)"
+_FOR_ANOTHER = "留给[^，。；我]{2,4}[批定]"
+_STILL_OPEN = phrase(f"(?:{_ONLY_IF}|{_IN_NO_HURRY}|{_FOR_ANOTHER})(?=[，。； ]|$)|{_IS_NO_NO}")
+
+
+def is_still_open(words: str) -> bool:
+    """要是有文件我就批; 不是不批，是还没看: where nothing else is ruled beside it."""
+    rest, count = _STILL_OPEN.subn("", words)
+    return count > 0 and not any(one.search(rest) for one in (_PLAINLY_YES, _PLAINLY_NO, _RULES_ALL_THE_SAME))
+
+
+def leaves_it_open(said: Said, name: str) -> bool:
+    """The same of one colleague's request, by the clauses from his name to the next."""
+    his = (
+        one
+        for one in _OF_THE_NEXT_ONE.split(said.text)
+        if name in {who.name for who in said.part(one).known()}
+    )
+    return is_still_open("，".join(map(said.marks.plain, his)))
+
+
+_OF_THE_NEXT_ONE = phrase(f"[，。； ]+(?=[^，。； ]*{NAME})")
+_RULES_ALL_THE_SAME = phrase("[批准驳退]")
+
+
 def verdict(said: Said) -> Verdict | None:
     """A plain word counts more than a soft one; None where neither is said, or something is asked."""
     if len(said.words) > SHORT:
         return None
+    if is_still_open(said.words):
+        return Verdict.LATER
     words = "，".join(one for one in _CLAUSES.findall(said.words) if mood(one)[0] is Mood.STATEMENT)
     if _RECEIVED.fullmatch(words) or (_SIGNS.search(words) and not said.puts_a_question):
         return Verdict.RECEIVED
@@ -170,11 +199,31 @@ def may_name_a_term(said: Said) -> bool:
 
 def gives_time(said: Said) -> bool:
     """给他到4号吧, 最多到1月4号: a day by which something is to be done, and no day of a meeting."""
-    return len(said.words) <= SHORT and _GIVES.search(said.text) is not None
+    return len(said.words) <= SHORT and _GIVES.search(_without_other_days(said)) is not None
+
+
+_RULES_ON_IT = phrase(f"(?:[批准驳]|同意)({DAY})(?=的|[，。； ]|$)")
+_A_BARE_NUMBER = phrase(".{1,2}号")
+_OF_SOMETHING_ELSE = phrase(
+    f"(?:考虑到|鉴于|因为|毕竟){DAY}"
+    f"|{DAY}(?![之以]?前)(?=[^，。；]{{0,5}}(?:再[议说定看]|回来|[跟向给和]我|[说讲提]过|汇报|[很太较]?忙|事多))"
+)
+
+
+def _without_other_days(said: Said) -> str:
+    """再批8号的 names a problem; 他们25号才回来 and 明天再议 name no term."""
+    text = _OF_SOMETHING_ELSE.sub("", said.text)
+    for mark in _RULES_ON_IT.findall(text):
+        text = text.replace(mark, "") if _A_BARE_NUMBER.fullmatch(said.marks.plain(mark)) else text
+    return text
+
+
+def with_its_terms_alone(said: Said) -> Said:
+    return said.part(_without_other_days(said))
 
 
 _OF_ALL = phrase(
-    "都|均(?=同意|予|通过|批|不)|(?<![齐完不健安周])全(?![会院年面文])|一起|(?<!第)[两俩仨三四五六七八九十几\\d][个条项份]"
+    "都|均(?=同意|予|通过|批|不)|(?<![齐完不健安周])全(?![会院年面文])|一起|(?<!第)[两俩仨三四五六七八九十几\\d][个条项份](?![里中])"
 )
 
 

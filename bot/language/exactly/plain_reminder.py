@@ -5,7 +5,7 @@ from datetime import timedelta
 from bot.language.exactly.gists import GIST
 from bot.language.exactly.reminding import REMIND_ME, note_of, own_reminder
 from bot.language.intents import Intent, Understanding
-from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART, TIME
+from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, TIME
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
@@ -24,7 +24,8 @@ _FORMS = tuple(
             f"{_PLEASE}{_WHEN}{_PLEASE}{_ME}[，： ]?{_NOTE}。?",
             f"{_PLEASE}{_ME}(?P<when>{_FROM_NOW}){_NOTE}。?",
             f"{_PLEASE}(?:设置?|定){NUMBER}?个(?:提醒|闹钟)[，： ]?{_WHEN}[， ]?{_NOTE}。?",
-            f"我{_WHEN}[要得]{_NOTE}，到时候?{_PLEASE}{_ME}。?",
+            f"我?{_WHEN}我?[要得]{_NOTE}，?到(?:时候?|点儿?了?){_PLEASE}(?:提醒)?{_ME}[啊哈吧]?。?",
+            f"{_WHEN}提醒(?:一下)?：(?!大家|各|全体|所有|同志|请|{NAME}){_NOTE}。?",
         ),
     )
 )

@@ -8,7 +8,7 @@ from typing import Any
 from bot.language.marking import times
 from bot.language.marking.days import LAST, WEEKDAYS, Counted, Day, DaySpan
 from bot.language.marking.feast_days import mark_feast_days
-from bot.language.marking.marks import DAY, EVENT, NAME, PART, PERIOD, MarkKind, Marks
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, PART, PERIOD, MarkKind, Marks
 from bot.language.marking.numbers import small
 from bot.language.marking.same_week import in_their_week
 from bot.language.phrase import phrase
@@ -75,6 +75,10 @@ _ITS_EVE = phrase(f"({DAY})的?([前后])一天")
 _A_WEEK_ON = phrase(f"({DAY})的({PERIOD})(?!的?[都也])")
 _THE_NEXT_WEEK = phrase(f"下一个?{_WEEK}")
 A_WEEK = 7
+_SO_MUCH_LATER = phrase(
+    f"({DAY})(?:(?:再?往后[推延]?|[之以]?后(?!{LENGTH}[跟和自]))({LENGTH})|[之以]?后(?:的那个|的第一个)({DAY}))"
+    "(?=[，。吧跟和]|之?前|自学|$)"
+)
 
 
 def mark_dates(text: str, marks: Marks) -> str:
@@ -91,6 +95,7 @@ def mark_dates(text: str, marks: Marks) -> str:
     marked = _GOES_ON_FROM_IT.sub(lambda found: _from_that_day(found, marks), marked)
     marked = _THAT_DAY.sub(lambda found: _as_named(found, marks), marked) if "当天" in text else marked
     marked = _A_WEEK_ON.sub(lambda found: _a_week_on(found, marks), marked)
+    marked = _SO_MUCH_LATER.sub(lambda found: _so_much_later(found, marks), marked)
     marked = in_their_week(marked, marks)
     marked = _HELD_INSTEAD.sub(lambda found: _of_that_month(found, marks), marked)
     marked = _SIDE_BY_SIDE.sub(lambda found: _of_that_month(found, marks), marked)
@@ -105,20 +110,25 @@ def _as_named(found: re.Match[str], marks: Marks) -> str:
 
 
 _GOES_ON_FROM_IT = phrase(
-    f"(?P<day>{DAY})(?P<told>[^{DAY[1:-1]}。]*[了学][^{DAY[1:-1]}。]*，)(?P<then>{DAY}|同一?天|次日|隔天|当(?=晚))"
-    f"(?=(?:{PART}|晚)?[也又还我]*(?:[和跟找与]{NAME}|自学|开了))"
+    f"(?P<day>{DAY})(?P<told>[^{DAY[1:-1]}。]*[了过学][^{DAY[1:-1]}。]*，)"
+    f"(?:(?P<whom>{NAME})是)?(?P<then>{DAY}|同一?天|那天|次日|[隔转]天|第(?:二天|{LENGTH})|隔了(?:一天|{LENGTH})|当(?=晚|{PART}))"
+    f"(?(whom)(?P<too>[谈聊]的)|(?=(?:{PART}|晚)?[也又还我]*(?:[和跟找与]了?{NAME}|自学|开了)))"
 )
-_A_DAY_LATER = ("次日", "隔天")
+_DAYS_LATER = {
+    "当天": 0, "当": 0, "那天": 0, "同天": 0, "同一天": 0, "次日": 1, "隔天": 1, "转天": 1, "第二天": 1, "第2天": 1, "隔了一天": 2,
+}  # fmt: skip
 
 
 def _from_that_day(found: re.Match[str], marks: Marks) -> str:
     """14号开了支委会，次日和李娜谈了心: in words that mean the same where its clause is read alone."""
     day, words, then = marks.value(found["day"]), marks.plain(found["day"]), marks.plain(found["then"])
-    if day.then is not None or (then != found["then"] and then != "当天"):
+    if day.then is not None or then not in _DAYS_LATER:
         return found[0]
-    if then in _A_DAY_LATER:
-        day, words = replace(day, then=Counted(1)), f"{words}的后一天"
-    return found["day"] + found["told"] + marks.put(MarkKind.DAY, day, words)
+    if later := _DAYS_LATER[then]:
+        day = replace(day, then=Counted(later), worked_out=later > 1)
+        words += "的后一天" if later == 1 else "往后两天"
+    with_him = f"跟{found['whom']}{found['too']}" if found["whom"] else ""
+    return found["day"] + found["told"] + marks.put(MarkKind.DAY, day, words) + with_him
 
 
 _SIDE_BY_SIDE = phrase(f"({DAY})([和、跟与及])({DAY})")
@@ -149,6 +159,15 @@ def _a_week_on(found: re.Match[str], marks: Marks) -> str:
     if day.then is not None or not _THE_NEXT_WEEK.fullmatch(marks.plain(found[2])):
         return found[0]
     return marks.put(MarkKind.DAY, replace(day, then=Counted(A_WEEK), worked_out=True), marks.plain(found[0]))
+
+
+def _so_much_later(found: re.Match[str], marks: Marks) -> str:
+    """下周五再往后一周; 下周五之后的那个周一"""
+    day, step = marks.value(found[1]), marks.value(found[2] or found[3])
+    if day.then is not None or not (step.days if found[2] else step.weekday and step.is_bare):
+        return found[0]
+    then = Counted(step.days) if found[2] else Counted(1, step.weekday)
+    return marks.put(MarkKind.DAY, replace(day, then=then, worked_out=True), marks.plain(found[0]))
 
 
 _OF_A_TERM = phrase("[之以]?前?(?:来不及|完不成|[改弄]不完|交不了|就?到期)")

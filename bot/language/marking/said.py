@@ -186,6 +186,12 @@ class Said:
         said = self._day_said()
         return None if said is None else said.on(self.today, tense, self.calendar)
 
+    def other_day_of_that_name(self, past: date) -> date | None:
+        """22号, 周二: the one to come, where it was taken for the one that has been."""
+        days = (one for one in self.values(DAY) if one.on(self.today, Tense.PAST, self.calendar) == past)
+        coming = next((one.on(self.today, Tense.FUTURE, self.calendar) for one in days), None)
+        return coming if coming and coming > self.today else None
+
     def names_a_day(self) -> bool:
         return self._day_said() is not None
 

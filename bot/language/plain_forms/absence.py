@@ -120,6 +120,10 @@ def end_told(said: Said, first: date) -> date | None:
     return last if last and last >= first else None
 
 
+def is_his_own_end(said: Said, end: Ending) -> bool:
+    return _is_his(said, None, end)
+
+
 def _is_his(said: Said, begins: re.Match[str] | None, end: Ending) -> bool:
     """It opens its clause, or goes on from his being away: not 审限到周一, 同事周三才回来, 咳嗽一周."""
     before, _, behind = said.text.partition(end.words)

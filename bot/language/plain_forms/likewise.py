@@ -3,6 +3,8 @@
 These are put before anything is marked, since a conversation goes by the words of a step as well.
 """
 
+import re
+
 from bot.domain.people import Person
 from bot.language.marking.mood import asks
 from bot.language.marking.numbers import CHINESE
@@ -18,7 +20,7 @@ _NO_MORE = "(?:，登记(?:一下)?问题)?[，。；]?"
 _MAY_BE = phrase("(?:[号条]|问题).*(?:改|通过|退回|可以了|销号|验收)|支部")
 _ITS_OWN = phrase(f"(?:^|(?<=[，。；：])|(?<=发现))({_A_PROBLEM}|(?:{_N}、)*{_A_BRANCH})")
 _LIKEWISE = phrase(
-    f"(?:也?一样|也是|同上|情况(?:类似|一样|相同)|也有这个问题|[和跟](?P<as>{_A_PROBLEM}|{_A_BRANCH})一样)(?P<rest>{_NO_MORE})"
+    f"(?:也?一样|也是|同上|照此办理|情况(?:类似|一样|相同)|也有这个问题|[和跟](?P<as>{_A_PROBLEM}|{_A_BRANCH})一样)(?P<rest>{_NO_MORE})"
 )
 _HAS_NO_FAULT = phrase(f"(?:(?:没有?|未)(?:发现|查出|啥|什么)*问题|还没有?检?查|做得不错|材料齐全){_NO_MORE}")
 _IS_A_NO, _IS_A_VERDICT = phrase("退回|打回|不通过"), phrase("退回|通过|延期|整改")
@@ -32,12 +34,49 @@ _IS_GOOD_NOW = phrase(f"^({_N}号)可以了(?=，(?:不用再|[^，但不还]*(?
 _ONCE_MORE = phrase(f"(?<![^，。；])({_A_PROBLEM})(?=重新整改(?:[，。；]|$))")
 
 
+_AS_THE_FIRST = "(?:也都?是|也?都?一样|同上|同样|照此办理)[吧啊的]?。?$"
+_SEVERAL_LIKEWISE = phrase(f"(?<=，)(?:{_N}号[、和]?){{2,}}(?={_AS_THE_FIRST})")
+_THE_REST_LIKEWISE = phrase(
+    f"(?P<first>[^，。]{{3,14}})，(?:剩下|其[他它余]|另外?|别)的?那?(?:[两俩三仨几2-9][个条项份人]?)?的?{_AS_THE_FIRST}"
+)
+_OF_THE_REST = (
+    (phrase("^(?:批准|同意)[^不没]*假$|^[^不没]*假(?:批了|批准|同意)$"), "其他的也都批了"),
+    (phrase("^不(?:批准?|同意).*假$|假不(?:批|同意)$"), "其他的也不批"),
+    (phrase(f"^{_A_PROBLEM}(?:验收)?(?:通过|销号)了?$"), "其余也通过"),
+    (phrase(f"^{_A_PROBLEM}已?(?:整改(?:完成|[好完])|改[好完])了?$"), "剩下的也都改完了"),
+)
+
+
+def _the_rest_in_full(text: str) -> str:
+    """批准高翔请假，剩下俩也一样"""
+    found = _THE_REST_LIKEWISE.fullmatch(text)
+    rest = next((words for first, words in _OF_THE_REST if first.search(found["first"])), "") if found else ""
+    return f"{found['first']}，{rest}" if found and rest else text
+
+
+_A_RULING = f"[先再]?(不批准?|不同意|驳回?|批准?|同意)({_N}号)的?(?:延期)?[，。]?"
+_RULINGS = phrase(f"(?=.*延期)(?!.*(?:[号期的]，[^再]))(?:[两三]个延期，?)?(?:{_A_RULING}){{2,}}")
+
+
+def _each_extension(text: str) -> str:
+    """批8号不批7号 has no pause, and its 8号 would pass for a day."""
+    each = re.findall(_A_RULING, text) if _RULINGS.fullmatch(text) else []
+    rulings = [f"{'不' * (ruled[0] in '不驳')}同意{which}延期" for ruled, which in each]
+    return "，".join(rulings) or text
+
+
+def _one_by_one(several: re.Match[str]) -> str:
+    return "也一样，".join(re.findall(f"{_N}号", several[0]))
+
+
 def each_in_full(text: str, speaker: Person) -> str:
     """As it was typed, where nothing is left out."""
+    text = _the_rest_in_full(text) if speaker.offices or speaker.roles else text
+    text = _each_extension(text) if speaker.roles and len(text) <= LONGEST else text
     if len(text) > LONGEST or "\n" in text or not _MAY_BE.search(text):
         return text
     plain = clean(text)
-    head, *parts = _ITS_OWN.split(plain)
+    head, *parts = _ITS_OWN.split(_SEVERAL_LIKEWISE.sub(_one_by_one, plain))
     each = list(zip(parts[::2], parts[1::2], strict=True))
     told = _with_what_was_said_before(each)
     told = _without_the_faultless(told) if speaker.roles else told

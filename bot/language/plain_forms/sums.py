@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable
 
-from bot.language.marking.marks import LENGTH, NUMBER, PERIOD, MarkKind
+from bot.language.marking.marks import DAY, LENGTH, NUMBER, PERIOD, TIME, MarkKind
 from bot.language.marking.said import Said
 from bot.language.marking.times import Length
 from bot.language.phrase import phrase
@@ -30,6 +30,56 @@ _SUMS: tuple[tuple[re.Pattern[str], Callable[[float, int, int], float]], ...] = 
 """Each gives the minutes from the other figure, the length, and the minutes of that one's unit. Of a range the least counts."""
 
 
+_OWN_CLAUSE = f"[^，。为是剩后还净实共有{LENGTH[1:-1]}]{{0,8}}"
+_IS_TAKEN_OFF = phrase(
+    f"，(?:要?(?:[扣去减刨除][掉去]|扣除){_OWN_CLAUSE}(?P<first>{LENGTH})(?:的?(?:休息|吃饭)(?:时间)?)?"
+    f"|(?P<what>{_OWN_CLAUSE})(?P<last>{LENGTH})要?(?:不算|[扣去减刨除][掉去]|扣除))吧?(?=。?$)"
+)
+_A_REST = phrase(f"，中[间途](?:休息|歇)了?{LENGTH}(?=。?$)")
+_IN_ALL = phrase(f"，?(?:[一总]?共|合计|加起来)(?:自?学了|是)?{LENGTH}。?$")
+_A_DAY_AND_ITS_LENGTH = phrase(f"{DAY}{_OWN_CLAUSE}{LENGTH}")
+_THERE_AND_BACK = phrase(f"(?:来回|往返)(?:路上)?各({LENGTH})")
+_WITH_ANOTHER_DAY = phrase(
+    f"(?P<first>{LENGTH})(?P<of>{_OWN_CLAUSE})，(?:加上?|算上|连上?)(?P<day>{DAY})学?的?，?(?:[一总]?共|合计)学?了?是?(?P<all>{LENGTH})"
+)
+
+
+def _as_length(said: Said, minutes: int) -> str:
+    return said.marks.put(MarkKind.LENGTH, Length(minutes), f"{minutes}分钟")
+
+
+def _minutes_of(said: Said, mark: str) -> int:
+    length = said.marks.value(mark)
+    return 0 if length.days else length.minutes or 0
+
+
+def _of_a_study_alone(said: Said, text: str) -> str:
+    """Without what he takes off himself, and without another day's share; a rest that he only mentions changes nothing."""
+    if (both := _WITH_ANOTHER_DAY.search(text)) and (
+        rest := max(_minutes_of(said, both["all"]) - _minutes_of(said, both["first"]), 0)
+    ):
+        return text.replace(
+            both[0], f"{both['first']}{both['of']}，{both['day']}自学{_as_length(said, rest)}"
+        )
+    each = [_minutes_of(said, one) for one in re.findall(LENGTH, text)]
+    if each[2:] and each[-1] == sum(each[:-1]) and len(_A_DAY_AND_ITS_LENGTH.findall(text)) == len(each) - 1:
+        return _IN_ALL.sub("", text)
+    if twice := _THERE_AND_BACK.search(text):
+        return text.replace(twice[0], _as_length(said, 2 * _minutes_of(said, twice[1])))
+    lengths, off = re.findall(LENGTH, text), _IS_TAKEN_OFF.search(text)
+    if off is None:
+        return _A_REST.sub("", text) if len(lengths) == 2 and not re.search(TIME, text) else text
+    whole, less = (
+        said.part(text[: off.start()]).aside().minutes() or 0,
+        _minutes_of(said, off["first"] or off["last"]),
+    )
+    if not 0 < less < whole or len(lengths) > 2 or re.search(DAY, off[0]):
+        return text
+    if len(lengths) == 1:
+        return f"{text[: off.start()]}，中间休息了{lengths[0]}"
+    return text[: off.start()].replace(lengths[0], _as_length(said, whole - less))
+
+
 def with_one_length(said: Said) -> Said:
     if not said.marks.has(MarkKind.LENGTH) or not _IS_SO_LONG.search(said.words):
         return said
@@ -37,7 +87,8 @@ def with_one_length(said: Said) -> Said:
     text = _SO_FAR.sub("", text) if len(re.findall(LENGTH, text)) > 1 else text
     for words, way in _SUMS:
         if (found := words.search(text)) and (minutes := _minutes(said, found, way)):
-            text = text.replace(found[0], said.marks.put(MarkKind.LENGTH, Length(minutes), f"{minutes}分钟"))
+            text = text.replace(found[0], _as_length(said, minutes))
+    text = _of_a_study_alone(said, text) if "学" in said.words else text
     return said if text == said.text else said.part(text)
 
 

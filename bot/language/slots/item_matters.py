@@ -56,18 +56,25 @@ def objection_settled(said: Said, intent: Intent) -> list[Reading]:
     return [reading(intent, item=item, what="objection", note=note) for item in numbers or [None]]
 
 
-_GIVEN_TO = "(?:[^，。]{0,12}[那这][条个项](?:问题|事)?)?(?:责任人(?:是|为|：)?|由|让|喊|叫|交给?|给|归|安排)"
+_GIVEN_TO = "(?:[^，。]{0,12}[那这][条个项](?:问题|事)?)?(?:责任人就?(?:是|定?为|定|：)?|由|让|喊|叫|[交派分]给|交|给|归|安排)"
 
 _WHO_TAKES_IT = (
     phrase(f"(?<![、和跟])({NAME})(?:同志)?(?:具体|来)?(?:负责|牵头)(?!人)"),
     phrase(f"(?<![别不]){_GIVEN_TO}({NAME})"),
     phrase(f"({NAME})"),
 )
+_NOT_HIM = phrase(
+    f"(?:^|[，。 ]|(?<={ITEM}))(?:(?:就|也)?(?:别|不[要用必]?|甭)再?(?:[派交分]?给|[让找叫由是]|安排|麻烦){NAME}(?:负责|[管弄改办])?"
+    f"|{NAME}就?(?:不[用再]?|别)(?:负责|[管弄]))[了啦吧]*(?=[，。 ]|$)"
+)
+"""别派给李娜了"""
 
 
 def _plan(said: Said, _found: re.Match[str]) -> Values:
     """第2条整改措施：补齐记录，责任人李娜，10月20日前完成."""
-    said, worded = _apart_from_measures(said.part(_BY_THEN.sub(lambda one: _as_a_day(said, one), said.text)))
+    text = _BY_THEN.sub(lambda one: _as_a_day(said, one), said.text)
+    others = _NOT_HIM.sub("", text)
+    said, worded = _apart_from_measures(said.part(others if re.search(f"{NAME}|我", others) else text))
     person = next(filter(None, (one.search(said.text) for one in _WHO_TAKES_IT)), None)
     named = said.part(person[1]).named() if person is not None else []
     days = re.findall(f"(?<!每)(?<!每月)(?<!每周){DAY}", said.text)
@@ -133,9 +140,15 @@ def _apart_from_measures(said: Said) -> tuple[Said, str]:
     return said.part("，".join(rest)), said.plain("，".join(worded))
 
 
+_RATHER_HIM = phrase(
+    f"(?:本来|原来)想?[是给让由]?{NAME}(?:负责)?的?(?=[，。 ])|(?<=[，。 ])(?:还?是|换成?){NAME}吧?(?=[，。 ]|$)"
+)
+
+
 def _measures(said: Said) -> str | None:
     """What will be done: the clauses without item, person and day."""
-    text = re.sub(f"{_GIVEN_TO}{NAME}(?:同志)?(?:负责|牵头|整改|[来去]?[改办弄做跑]|盯着)?", "，", said.text)
+    text = _RATHER_HIM.sub("，", said.text)
+    text = re.sub(f"{_GIVEN_TO}{NAME}(?:同志)?(?:负责|牵头|整改|[来去]?[改办弄做跑]|盯着)?", "，", text)
     text = re.sub(f"{NAME}(?:同志)?(?:具体|来)?(?:负责|牵头)", "，", _HE_IS_TOLD_ANYWAY.sub("", text))
     text = re.sub(
         f"(?<={ITEM})的?{NAME}(?:同志)?(?:[来去]?[改办弄做跑收催管]|盯着)?(?=$|[，。； ])", "，", text
@@ -153,7 +166,12 @@ def _measures(said: Said) -> str | None:
         for clause in re.split(r"[，。；\n]", text)
         if not _WHO_AND_WHEN.fullmatch(clause.strip())
     ]
-    return "，".join(one for one in clauses if len(one) > 1 and not _TELL_HIM.fullmatch(one)) or None
+    told = (one for one in clauses if len(one) > 1 and not _TELL_HIM.fullmatch(one))
+    return "，".join(one for one in told if not _LEFT_OF_A_SENTENCE.fullmatch(one)) or None
+
+
+_LEFT_OF_A_SENTENCE = phrase("[的是不也就还了吧呢啊]+")
+"""Of 李娜负责的是1号, without her and the problem."""
 
 
 def _note(said: Said, found: re.Match[str]) -> Values:

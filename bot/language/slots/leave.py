@@ -32,6 +32,7 @@ UNTIL_WHEN = "请问请到哪一天？还定不下来的，先说个大概。"
 _SEPARATE_DAYS = phrase(
     rf"{DAY}(?:(?:{PART})?(?:和|跟|与|、|及|还有|，| (?={DAY}的?{EVENT}?都)){DAY}(?![才就]?(?:归队|返岗|上班|复工|回来)))+"
 )
+_ONE_DAY_BEFORE = phrase(f"(?<![到至~、和-])({DAY})[、和]({DAY}[到至]{DAY})(?![、和])")
 _AND_ONE_DAY_MORE = phrase(
     f"(?P<stretch>{DAY}[到至]{DAY})(?:[和、]|以及|还有|(?P<asks>请个?假)，)(?P<day>{DAY}(?:[到至]{DAY})?)(?(asks)[再也]请(?:{LENGTH}|个?假)?(?=$|[，。])|(?![到至]))"
 )
@@ -43,6 +44,8 @@ def each_day(said: Said) -> list[Said]:
     if more := _AND_ONE_DAY_MORE.search(said.text):
         one, other = more["stretch"], more["day"]
         return [said.part(said.text.replace(more[0], each + (more["asks"] or ""))) for each in (one, other)]
+    if before := _ONE_DAY_BEFORE.search(said.text):
+        return [said.part(said.text.replace(before[0], each)) for each in before.groups()]
     found = _SEPARATE_DAYS.search(said.text)
     if found is None:
         return [said]

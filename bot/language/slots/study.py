@@ -166,6 +166,13 @@ def study(said: Said) -> Reading:
     )
     if day == said.today and said.at.hour < DAWN and _TONIGHT.search(said.words):
         day -= timedelta(days=1)
+    if day and event and event.event is Event.FRIDAY_STUDY and day.isoweekday() != FRIDAY:
+        coming = said.other_day_of_that_name(day)
+        day = (
+            coming
+            if coming and said.calendar.is_study_friday(coming) and day.month != said.today.month
+            else day
+        )
     said.check_not_future(day)
     said.check_session(event, day)
     text = _LEFT_OF_A_LENGTH.sub("", topic.text) if topic and _may_be_studied(topic.text) else None

@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable
 
 from bot.language.phrase import many_ways, phrase
+from bot.language.text.denials import plainly_stated
 from bot.language.text.ordinary import cuts_a_word
 from bot.language.text.replacing import Replacements
 from bot.language.text.synonyms import in_known_words
@@ -294,6 +295,6 @@ def as_meant(text: str, is_name: Callable[[str, int, int], bool]) -> str:
     """Read dictation's slips as meant. `is_name(text, start, end)`: a member's name covers those characters."""
     text = _LETTERS.sub(lambda found: _SPELLED.get(found[0], found[0]), text)
     text = _BARE_DAYS.sub(_as_days, _NOT_THAT_DAY.sub("是", _LEFT_OUT.sub("主题：", text)))
-    text = in_known_words(_WHAT_DO_YOU_MEAN.sub("不对，是", text), is_name)
+    text = in_known_words(plainly_stated(_WHAT_DO_YOU_MEAN.sub("不对，是", text)), is_name)
     text = _TEN_FOR_REAL.sub(r"\1实到", text) if "十到" in text else text
     return _VOICE.made(text, lambda *where: cuts_a_word(*where) or is_name(*where))

@@ -27,6 +27,7 @@ def _of_the_clock(found: re.Match[str]) -> str:
 
 
 _WAYS: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ...] = (
+    (phrase("(?<=[点半])([1-9][01][0-9]室)(?=开?$|开?[，。 ])"), r"，在\1"),
     (
         phrase(
             f"(?:(?<=[上本这下]月)|(?<=[上这下]个月))([12]?[0-9]|3[01])(?=$|[，。 ]|[和跟找与去的]|开了|[上下]午|自学|{_AND_MORE_DAYS})"
@@ -69,6 +70,7 @@ _WAYS: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ...] 
 _TO_SOMEBODY = phrase("(?:发给|[问让催])[^，。：]{2,8}：")
 _MAY_HAVE_ONE = phrase(
     "[0-9](?:[-~— ./；，。、和到至A-Za-z]|$|号[到至])|月[一二三十]{1,3}[到至]|20[2-4][0-9]|[月A-Ea-e][0-9]|第[一二三四]个?[、和]|签收"
+    "|[个半十五](?:$|[，。 ])|[0-9]室|[一二三四五六七八九十][到至][二三十]"
 )
 
 

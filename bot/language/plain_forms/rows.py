@@ -1,0 +1,13 @@
+"""高翔再加孙涛, 3号外加1号: whatever links two of a kind is put as 和 [decision 206]."""
+
+from bot.language.marking.marks import DAY, ITEM, NAME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_LINK = "(?:外加|再加上?|以及)"
+_MAY_BE = phrase("加|以及")
+_OF_A_KIND = phrase(f"(?<={NAME}){_LINK}(?={NAME})|(?<={DAY}|{ITEM}){_LINK}(?={DAY}|{ITEM})")
+
+
+def with_one_link(said: Said) -> Said:
+    return said.part(_OF_A_KIND.sub("和", said.text)) if said.has(_MAY_BE) else said
