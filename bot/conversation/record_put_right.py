@@ -114,7 +114,7 @@ def corrected(
         slots = {"names": came(said)}
     if record is None or not slots or _is_another_meeting(said, read, record, slots):
         return None
-    if _is_too_far_fetched(said, read, record, slots):
+    if _is_too_far_fetched(said, read, record, slots) or _says_the_opposite(said, read, record, slots):
         return None
     if _is_of_a_later_study(message, said, record) and not record_shown(message, work, JUST):
         return replace(read, readings=tuple(map(shown_first, read.readings)))
@@ -137,6 +137,16 @@ def corrected(
     return Understanding(
         (reading(Intent.AMEND, **slots, record=record.id, **{EXCUSED: not_excused or None}),)
     )
+
+
+def _says_the_opposite(said: Said, read: Understanding, record: Logged, slots: Slots) -> bool:
+    """Who is plainly named as away is not marked present; a meeting that has just ended is not last week's."""
+    told = read.readings[0]
+    if told.intent is Intent.LOG_MEETING and said.says(DeedCue.HAS_JUST_ENDED) and record.day != said.today:
+        return not said.says(Cue.PUTS_RIGHT) and not said.names_a_day()
+    on_leave = told.slots.get("leave") if told.intent is Intent.AMEND and read.asked is None else None
+    away = {one["name"] for one in on_leave} if isinstance(on_leave, list) else set()
+    return said.says(DeedCue.ENDS_WITH_LEAVE) and not away.isdisjoint(slots.get("names", ()))
 
 
 def _was_there_anyway(said: Said, record: Logged) -> bool:

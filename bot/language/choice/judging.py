@@ -174,9 +174,23 @@ def _ways_to_read(said: Said, intent: Intent, weigh: Weigh) -> Iterator[list[Rea
         yield whole
 
 
+def _are_one_meeting(parted: list[Reading]) -> bool:
+    """刘洋、高翔请假: two who were away make no two meetings."""
+    each = [
+        {name: value for name, value in one.slots.items() if name not in ("leave", "absent")}
+        for one in parted
+    ]
+    return all(one.intent is Intent.LOG_MEETING for one in parted) and all(one == each[0] for one in each)
+
+
 def _cannot_be(said: Said, parted: list[Reading], whole: list[Reading]) -> bool:
     adds_up = [one.intent for one in whole] == [Intent.LOG_STUDY] and in_all(said) is not None
-    return adds_up or _are_within_the_stretch(parted, whole) or makes_up_a_study(said, parted)
+    return (
+        adds_up
+        or _are_one_meeting(parted)
+        or _are_within_the_stretch(parted, whole)
+        or makes_up_a_study(said, parted)
+    )
 
 
 def _tells_who_came(said: Said) -> bool:

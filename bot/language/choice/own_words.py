@@ -70,7 +70,11 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     Intent.LOG_DUES: OwnWords(_MAY_BE_DUES),
     Intent.APPROVE: OwnWords(to_offer=phrase("[同批准可行好过允]|没问题|没意见|[A-Za-z]")),
     Intent.LOG_ACTIVITY: OwnWords(nothing_but=phrase("(?:我的?)?(?:承诺书已?交|承诺已?完成)了?。?")),
-    Intent.CANCEL_MEETING: OwnWords(_NOT_OF_A_PART, to_offer=_NOT_OF_A_PART),
+    Intent.CANCEL_MEETING: OwnWords(
+        _NOT_OF_A_PART,
+        to_offer=_NOT_OF_A_PART,
+        nothing_but=phrase(f"(?:请|帮我)*取消(?:一下)?(?:{PERIOD}的?)?{EVENT}吧?。?"),
+    ),
     Intent.MUTE: OwnWords(
         _WANTS_QUIET,
         to_offer=_WANTS_QUIET,

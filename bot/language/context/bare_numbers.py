@@ -12,12 +12,15 @@ _A_VERDICT = "不?(?:通过|同意|过(?=了?吧?(?:$|[，。； 0-9]))|销|行(
 BEFORE_A_VERDICT = phrase(
     f"(?:(?<![^，。； 和跟])|(?<=[过退])|(?<=退回|同意))(?P<row>{_N}(?:号?[、和跟，]{_N}(?![{CHINESE}0-9])){{0,8}})(?P<sign>号?)(?=[都也]?(?:{_A_VERDICT}))"
 )
+_RULED_BEFORE = phrase(f"(?:^|[，。； ])[^，。； 0-9]{{0,5}}(?:过|退回?|打回|驳回|同意)(?:{_N}号?[、和跟])*$")
 
 
 def with_their_signs(words: str, numbers: Collection[str]) -> str:
     """Empty where there is nothing to add. Only the `numbers` that wait for a verdict are taken for problems."""
 
     def in_full(found: re.Match[str]) -> str:
+        if "，" in found["row"] and _RULED_BEFORE.search(words, 0, found.start()):
+            return found[0]  # 通过4号，5号退回: the comma ends the first verdict
         each = [str(small(one)) for one in re.findall(_N, found["row"])]
         if len(each) == 1 and each[0] not in numbers and words.startswith("都", found.end()):
             each = list(each[0])

@@ -27,6 +27,8 @@ class DeedCue(Shade):
     IN_THE_EVENING = "晚上|[今明后]晚"
     GOT_THROUGH_IT = "[学看读听啃](?:完|好|掉)"
     """Of material, as who has missed a study says it."""
+    HAS_JUST_ENDED = "刚刚?(?:[开上搞][完了]|散会?|结束)"
+    ENDS_WITH_LEAVE = "^[^不没来到错]*请假。?$"
     HOURS_OF_SEVERAL_DAYS = (
         "^我?(?:(?:[前昨]天[和跟、]?[昨今]天|周.[和跟、]周.)共|周.到周.(?:[一总]?共)?|[这本]个?月(?:[一总]?共)?)自学了?[0-9两三四五六七八九十]+个?[小学]时[^每各]*$"
         "|学了[2-9两三四五六七]天，?每天"

@@ -18,7 +18,7 @@ from bot.language.slots.topics import place, take_topic
 from bot.language.weighed.reasons import reason
 
 _TO = phrase(
-    "(?:[挪改移换串]|(?<![借抽])调|推迟|提前|延期|延后|顺延|推后|调整|变更|推|延|[提顺放排定错](?=[到至])|现定[于：]?)(?:期|开"
+    "(?:[挪改移换串]|(?<![借抽])调|推迟|提前|延期|延后|顺延|推后|调整|变更|推|延|[提顺放排定错](?=[到至])|现定[于：]?|现在定(?=在))(?:期|开"
     f"|个时间)?(?:(?:到|至|为|成|在)了?[^，。；{DAY[1:-1]}]{{0,6}}?|了)?({DAY})"
 )
 _OLD_VALUE = phrase(
