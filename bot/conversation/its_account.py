@@ -57,7 +57,8 @@ def with_its_account(message: Message, as_usual: AsUsual, work: Work) -> tuple[P
     wants_more = bool(usual[1:]) and any(one.intent not in _MAY_BE_AN_ACCOUNT for one in usual)
     wants_more |= len({number_on(one) for one in usual if "until" in one.slots}) > len(told.numbers)
     logged = [one for one in usual if one.intent in _MAY_BE_LOGGED_TOO]
-    if logged and logged != usual and "，" not in told.account:
+    apart = logged or [one for one in usual if told.kind is KindOfStep.DONE and _is_of_no_problem(one)]
+    if apart and apart != usual and "，" not in told.account:
         return ()  # 1号改好了，12月党费收齐了 are two matters
     beside = [one for one in logged if told.kind is KindOfStep.DONE or one.intent is Intent.LOG_DUES]
     if not steps or wants_more or _is_as_read(steps, [one for one in usual if one not in beside]):
@@ -103,3 +104,9 @@ def _not_handed_in(message: Message, cases: Sequence[Case]) -> str:
     numbers = [wording.item_number(one.item.number) for one in cases]
     due = wording.day_of_week(min(problems.due(message.house, one) for one in cases))
     return f"好的，{wording.listed(numbers)}先不提交，期限是{due}。改完请说“{numbers[0]}改好了”。"
+
+
+def _is_of_no_problem(one: Reading) -> bool:
+    """His own hours of study, and a colleague's leave of a day, put nothing right."""
+    is_his_study = one.intent is Intent.LOG_STUDY and "minutes" in one.slots
+    return is_his_study or (one.intent is Intent.LEAVE and {"name", "date"} <= one.slots.keys())

@@ -140,10 +140,13 @@ def corrected(
 
 
 def _says_the_opposite(said: Said, read: Understanding, record: Logged, slots: Slots) -> bool:
-    """Who is plainly named as away is not marked present; a meeting that has just ended is not last week's."""
+    """Who is plainly named as away is not marked present; a meeting that has just ended is not last week's, nor tomorrow last month."""
     told = read.readings[0]
     if told.intent is Intent.LOG_MEETING and said.says(DeedCue.HAS_JUST_ENDED) and record.day != said.today:
         return not said.says(Cue.PUTS_RIGHT) and not said.names_a_day()
+    coming = said.other_day_of_that_name(record.day) if told.intent is Intent.LEAVE else None
+    if coming is not None and coming - said.today < min(A_WEEK, said.today - record.day):
+        return not said.says(Cue.PUTS_RIGHT) and not has_been(said)  # 18号郑一帆请假, on the 17th
     on_leave = told.slots.get("leave") if told.intent is Intent.AMEND and read.asked is None else None
     away = {one["name"] for one in on_leave} if isinstance(on_leave, list) else set()
     return said.says(DeedCue.ENDS_WITH_LEAVE) and not away.isdisjoint(slots.get("names", ()))

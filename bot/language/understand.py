@@ -68,6 +68,7 @@ from bot.language.slots.desk import documents
 from bot.language.slots.fault_sheet import as_a_sheet
 from bot.language.slots.fills import fill
 from bot.language.slots.findings import findings, lists_findings, rates_a_fault
+from bot.language.slots.leave_list import each_time
 from bot.language.slots.materials import cited, link_in, names_material, of_material
 from bot.language.slots.revoking import names_what_goes
 from bot.language.slots.telling import with_notice
@@ -259,6 +260,8 @@ class Reader:
         found = (what_stands if is_part else in_the_end)(whole, as_said, again)
         if is_part or is_abridged:
             return found
+        if listed := each_time(whole, found):
+            return listed
         found = self._abridge(
             whole, found, lambda words: self._read(words, speaker, at, Marks(), is_abridged=True)
         )

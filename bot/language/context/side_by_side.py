@@ -181,6 +181,8 @@ def _is_of_the_same(first: Said, one: Reading, second: Said, other: Reading) -> 
         return not re.search(
             f"(?<![跟和对])我(?:{DAY}|{PART}|也)*自学" if first.known() else "^我?[又还]自学", second.text
         )
+    if both == {Intent.SUBMIT_ITEM, Intent.LOG_STUDY} or _is_leave_of_another_day(one, other):
+        return False
     if other.intent is Intent.LEAVE and both & (_WITH_A_NOTE - {Intent.SUBMIT_ITEM}):
         return True
     if one.intent in _WITH_A_NOTE and other.intent not in _VERDICTS | {Intent.MOVE_MEETING, Intent.LEAVE}:
@@ -193,6 +195,13 @@ def _is_of_the_same(first: Said, one: Reading, second: Said, other: Reading) -> 
         return True
     may_be_his = other.intent in _ONES_OWN and first.known() and not re.search(f"{NAME}|我", second.text)
     return bool(may_be_his) or both <= _OF_PLANS
+
+
+def _is_leave_of_another_day(one: Reading, other: Reading) -> bool:
+    """28号上党课，25号请假: each has its own."""
+    days = {each.slots.get("date") for each in (one, other)} - {None}
+    is_beside_a_plan = (one.intent, other.intent) == (Intent.PLAN_MEETING, Intent.LEAVE)
+    return is_beside_a_plan and len(days) > 1 and "event" not in other.slots
 
 
 def _is_of_another_and_today(first: Said, one: Reading, leave: Said) -> bool:

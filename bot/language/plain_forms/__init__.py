@@ -10,12 +10,17 @@ from bot.language.plain_forms.after_another import (
     without_what_kept_him,
 )
 from bot.language.plain_forms.but_for import day_after_day
-from bot.language.plain_forms.day_first import with_its_day_first
+from bot.language.plain_forms.day_first import with_its_day_first, with_the_day_behind_it
 from bot.language.plain_forms.hours import with_its_half_of_the_day, with_whole_times
 from bot.language.plain_forms.more_time import with_one_term
 from bot.language.plain_forms.not_signed import there_all_the_same
 from bot.language.plain_forms.on_behalf import with_whose_it_is
-from bot.language.plain_forms.one_more_leave import in_one_row, with_its_later_end, without_the_one_that_stays
+from bot.language.plain_forms.one_more_leave import (
+    in_one_row,
+    with_his_own_first,
+    with_its_later_end,
+    without_the_one_that_stays,
+)
 from bot.language.plain_forms.relations import with_the_one_meant
 from bot.language.plain_forms.rows import with_one_link
 from bot.language.plain_forms.sums import with_one_length
@@ -36,6 +41,8 @@ _OF_A_BRANCHS_LIFE = (
     with_whole_times,
     with_one_length,
     with_its_day_first,
+    with_the_day_behind_it,
+    with_his_own_first,
     with_the_one_meant,
     with_whose_it_is,
     with_the_same_session,

@@ -10,6 +10,7 @@ from bot.language.marking.mood import asks
 from bot.language.marking.numbers import CHINESE
 from bot.language.marking.turns import TURNS
 from bot.language.phrase import phrase
+from bot.language.plain_forms.verb_first import each_extension, each_with_its_verb
 from bot.language.slots.findings import FAULT
 from bot.language.text.normalise import clean
 
@@ -54,25 +55,14 @@ def _the_rest_in_full(text: str) -> str:
     return f"{found['first']}，{rest}" if found and rest else text
 
 
-_A_RULING = f"[先再]?(不批准?|不同意|驳回?|批准?|同意)({_N}号)的?(?:延期)?[，。]?"
-_RULINGS = phrase(f"(?=.*延期)(?!.*(?:[号期的]，[^再]))(?:[两三]个延期，?)?(?:{_A_RULING}){{2,}}")
-
-
-def _each_extension(text: str) -> str:
-    """批8号不批7号 has no pause, and its 8号 would pass for a day."""
-    each = re.findall(_A_RULING, text) if _RULINGS.fullmatch(text) else []
-    rulings = [f"{'不' * (ruled[0] in '不驳')}同意{which}延期" for ruled, which in each]
-    return "，".join(rulings) or text
-
-
 def _one_by_one(several: re.Match[str]) -> str:
     return "也一样，".join(re.findall(f"{_N}号", several[0]))
 
 
 def each_in_full(text: str, speaker: Person) -> str:
     """As it was typed, where nothing is left out."""
-    text = _the_rest_in_full(text) if speaker.offices or speaker.roles else text
-    text = _each_extension(text) if speaker.roles and len(text) <= LONGEST else text
+    if len(text) <= LONGEST and (speaker.offices or speaker.roles):
+        text = each_extension(each_with_its_verb(_the_rest_in_full(text)))
     if len(text) > LONGEST or "\n" in text or not _MAY_BE.search(text):
         return text
     plain = clean(text)

@@ -56,3 +56,14 @@ def in_one_row(said: Said) -> Said:
     ):
         return said
     return said.part(_EACH_ASKED_FOR.sub(r"\1、", said.text)) if _EACH_ASKED_FOR.match(said.text) else said
+
+
+_HIS_OWN_FIRST = phrase(
+    f"^(?={DAY}(?:的?{EVENT}|出差|开庭)?(?:请个?假|[去来]不了)(?:，[^，。； 他她{DAY[1:-1]}{NAME[1:-1]}]{{2,5}})?[，。； ]+(?:还有|另外)?"
+    f"(?:(?:{DAY}{NAME}|{NAME}{DAY})(?:的?{EVENT})?也?请个?假|再?[帮替给]{NAME}也?请{DAY}的?假))"
+)
+
+
+def with_his_own_first(said: Said) -> Said:
+    """1月8号请假，还有这周五刘洋请假: who is named later, with a day of his own, does not take the first leave [decision 207]."""
+    return said.part(f"我{said.text}") if said.has(_HIS_OWN_FIRST) else said
