@@ -1,6 +1,7 @@
 """Patterns of what people say, compiled when they are first looked for: there are hundreds, and a start would wait for them all."""
 
 import re
+from collections.abc import Callable
 from typing import Any, cast
 from weakref import WeakSet
 
@@ -56,12 +57,16 @@ class _OfManyWays(_Pattern):
 
 _ALL: WeakSet[_Pattern] = WeakSet()
 """Those that are made for a roster go with it."""
+TO_BE_PREPARED: list[Callable[[], object]] = []
+"""What else the first message would wait for."""
 
 
 def compile_all() -> None:
     """Now, so that no message waits for it."""
     for one in list(_ALL):
         one.search("")
+    for prepare in TO_BE_PREPARED:
+        prepare()
 
 
 def phrase(source: str, flags: int = 0) -> re.Pattern[str]:

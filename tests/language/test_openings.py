@@ -11,7 +11,7 @@ from bot.language.intents import Understanding
 from bot.language.openings import ANYTHING, openings
 from bot.language.phrase import many_ways
 from bot.language.pruning import second_thoughts
-from bot.language.text import misheard
+from bot.language.text import misheard, synonyms
 from bot.language.text.replacing import Replacements
 from tests.language.corpus import collections, reader, roster, utterances
 
@@ -82,3 +82,9 @@ def test_a_page_of_slips_is_not_read_again_for_each_of_them() -> None:
     read.clear()
     second_thoughts.on_second_thoughts("1号通过，不对，" * 80 + "2号通过", counted)
     assert not read
+
+
+def test_no_replacement_can_begin_with_anything() -> None:
+    """One would have the others of its list looked up at every character."""
+    for each in (misheard._VOICE, synonyms._KNOWN_WORDS):
+        assert [heard.pattern for heard, _ in each._each if openings(heard.pattern) == ANYTHING] == []

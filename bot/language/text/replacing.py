@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from functools import cached_property
 
 from bot.language.openings import openings
-from bot.language.phrase import phrase
+from bot.language.phrase import TO_BE_PREPARED, phrase
 
 Replacement = tuple[re.Pattern[str], str]
 
@@ -16,6 +16,7 @@ class Replacements:
     def __init__(self, each: Sequence[tuple[str, str]]) -> None:
         self._each = [(phrase(heard), meant) for heard, meant in each]
         self._known: dict[str, list[Replacement]] = {}
+        TO_BE_PREPARED.append(lambda: self._any_opening)
 
     def made(self, text: str, is_spared: Callable[[str, int, int], bool]) -> str:
         """`is_spared(text, start, end)`: those characters stay as they are."""

@@ -8,6 +8,8 @@ import unicodedata
 from functools import cache
 from importlib.metadata import files
 
+from bot.language.phrase import TO_BE_PREPARED
+
 _SURNAME_SOUNDS = {
     "单": "shan", "解": "xie", "曾": "zeng", "区": "ou", "仇": "qiu", "任": "ren", "盖": "ge", "查": "zha",
     "翟": "zhai", "乐": "yue", "朴": "piao", "尉": "yu", "覃": "qin", "冼": "xian", "晁": "chao", "缪": "miao",
@@ -54,6 +56,9 @@ def _syllables() -> list[str]:
         if FIRST <= (code := int(entry[1])) <= LAST:
             syllables[code - FIRST] = _toneless(entry[2])
     return syllables
+
+
+TO_BE_PREPARED.append(_syllables)
 
 
 @cache

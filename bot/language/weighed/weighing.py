@@ -9,7 +9,7 @@ from functools import lru_cache
 from importlib.resources import files
 from itertools import accumulate
 from math import sqrt
-from operator import add
+from operator import add, lshift
 from string import ascii_lowercase, ascii_uppercase
 
 from bot.language.marking.marks import MarkKind, codes_of
@@ -29,6 +29,8 @@ _LETTERED = {
     **str.maketrans(f"{ascii_uppercase}\n", f"{ascii_lowercase}/"),
     **{code: ord(letter) for kind, letter in _LETTERS.items() for code in codes_of(kind)},
 }
+_LANES = tuple(range(0, 32 * 256, 32)).__getitem__
+"""Where each answer begins in a sum of them all."""
 _SHELF = 15
 """Keys that differ in so many last bits only stand on one shelf."""
 
@@ -38,6 +40,8 @@ Noticed = tuple[list[str], list[str]]
 
 class _AtHand(dict[str, int]):
     """What was looked up once, until there is too much of it."""
+
+    __slots__ = ("_look_up",)
 
     def __init__(self, look_up: Callable[[str], int]) -> None:
         self._look_up = look_up
@@ -80,8 +84,10 @@ class Table:
 
     def weights(self, words: Sequence[str], facts: Iterable[str]) -> list[float]:
         """The same, in the order of the answers."""
-        of_words, of_facts = self._sum(map(self._word, words)), self._sum(map(self._fact, facts))
         share, each = STEP / sqrt(len(words) or 1), STEP * self.fact
+        if len(self.bias) == 1:
+            return [self.bias[0] + share * sum(map(self._word, words)) + each * sum(map(self._fact, facts))]
+        of_words, of_facts = self._sum(map(self._word, words)), self._sum(map(self._fact, facts))
         return [
             bias + share * word + each * fact
             for bias, word, fact in zip(self.bias, of_words, of_facts, strict=True)
@@ -95,22 +101,20 @@ class Table:
         return self._word(word) != 0
 
     def _sum(self, rows: Iterable[int]) -> list[int]:
-        if len(self.answers) == 1:
-            return [sum(rows)]
         lanes = sum(filter(None, rows), self._nothing) ^ self._nothing
         return memoryview(lanes.to_bytes(4 * len(self.answers), "little")).cast("i").tolist()
 
     def _looked_up(self, feature: str) -> int:
         """The weights of all answers in one long number, so that one addition adds them all."""
-        key = key_of(feature, self._room)
+        key, keys = key_of(feature, self._room), self._keys
         end = self._shelves[(key >> _SHELF) + 1]
-        at = bisect_left(self._keys, key, self._shelves[key >> _SHELF], end)
-        if at == end or self._keys[at] != key:
+        at = bisect_left(keys, key, self._shelves[key >> _SHELF], end)
+        if at == end or keys[at] != key:
             return 0
-        row, steps, answers = 0, self._steps, self._for
-        for own in range(self._starts[at], self._starts[at + 1]):
-            row += steps[own] << 32 * answers[own]
-        return row
+        first, last = self._starts[at], self._starts[at + 1]
+        if last - first == 1:
+            return self._steps[first] << 32 * self._for[first]
+        return sum(map(lshift, self._steps[first:last], map(_LANES, self._for[first:last])))
 
 
 def key_of(feature: str, room: int) -> int:
@@ -137,7 +141,8 @@ YES, NO = "yes", "no"
 
 def speaks_for(table: str, noticed: Noticed) -> float:
     """Of a table that tells only whether."""
-    return shipped(table).weighed(*noticed)[YES]
+    whether = shipped(table)
+    return whether.weights(*noticed)[whether.answers.index(YES)]
 
 
 def load_all() -> None:
