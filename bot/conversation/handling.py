@@ -116,7 +116,8 @@ def own_matter(
     first = and_what_is_tacked_on(as_said, usual, work) or of_those_described(as_said, usual, work)
     ruled = () if first else of_each_request(as_said, usual, work)
     parts = first or ruled or of_the_listed(as_said, usual, work) or parts
-    for second_look in () if ruled[1:] else (sentence_by_sentence, with_its_account, point_by_point):
+    is_settled = ruled[1:] or _is_a_list_of_leaves(understanding)
+    for second_look in () if is_settled else (sentence_by_sentence, with_its_account, point_by_point):
         parts = second_look(as_said, partial(_as_usual, message, understanding, parts, work), work) or parts
     matters = [one for part in parts for one in _each(message.about(part), part.understanding.readings)]
     if not may_write and not all(route_of(one, one.reading).reads for one in matters):
@@ -130,6 +131,12 @@ def own_matter(
         return reply
     note = _not_entered(understanding.left_out)
     return joined([note, reply] if reply.card else [reply, note])
+
+
+def _is_a_list_of_leaves(read: Understanding) -> bool:
+    """Each has a time of its own: nothing is left out that the one before could lend [decision 206]."""
+    whose = {one.slots.get("name") for one in read.readings}
+    return read.turned and len(whose) > 1 and all(one.intent is Intent.LEAVE for one in read.readings)
 
 
 def _not_entered(words: str) -> Reply:

@@ -256,8 +256,14 @@ def _as_it_was(message: Message, case: Case) -> dict[str, object]:
 def _instead(last: Case, action: Action, case: Case, **slots: object) -> Reading:
     intent, what = _DEEDS[action]
     told = {name: value for name, value in slots.items() if value}
+    if intent is Intent.APPROVE and case is not last and _was_granted_as_asked(last):
+        told.pop("until", None)  # the other one has asked for a day of its own
     step = {INSTEAD_OF: [last.item.number, len(last.steps)], SHOWN_FIRST: True}
     return reading(intent, what=what, item=_guessed(case), **told, **step)
+
+
+def _was_granted_as_asked(case: Case) -> bool:
+    return len({one.until for one in case.steps[-2:]}) == 1
 
 
 def _guessed(case: Case) -> dict[str, object]:

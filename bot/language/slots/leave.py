@@ -58,7 +58,7 @@ def each_day(said: Said) -> list[Said]:
 
 
 _SEVERAL_PEOPLE = phrase(
-    rf"(?:我|本人|{NAME})(?:同志)?(?:[、，和跟与及]*{NAME}(?:同志)?)+(?:[、，和跟与及]+我)?|{NAME}[、，和跟与及]+我"
+    rf"(?:我|本人|{NAME})(?:同志)?(?:[、，和跟与及]*{NAME}(?:同志)?)+(?:[、，和跟与及]+我(?![说讲]))?|{NAME}[、，和跟与及]+我(?![说讲]|打了?招呼)"
     rf"|{NAME}(?:[ ]{NAME})+"
 )
 _WITH_ME = phrase(

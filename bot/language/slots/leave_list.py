@@ -24,13 +24,13 @@ from bot.language.weighed.reasons import reason
 
 LONGEST, MOST, A_REASON, A_WORKING_WEEK = 70, 6, 8, 5
 _A_TIME = (
-    f"从?(?:(?P<first>{DAY})(?:(?:起|开始)?请?[到至~-](?P<last>{DAY})|(?:起|开始)再?请?(?P<length>{LENGTH}))?"
+    f"从?(?:(?P<first>{DAY})(?:(?:起|开始)?请?[到至~-](?P<last>{DAY})|(?:起|开始)再?(?:请假?)?(?P<length>{LENGTH}))?"
     f"|(?P<week>{PERIOD})整周)(?:的?(?P<event>{EVENT})|的会)?"
 )
 _A_PERSON = f"(?P<who>{NAME}|我自己|我(?![们妈爸家])|本人)"
-_LINKS = f"[、和及与+（）]|以及|还有|再有就是|另外|外加|再?加上?|先是|然后|那[天段]|一天|{LENGTH}|(?:{NUMBER}|一)[段期趟次]假?|同志"
-_ASKS = "(?:[也都均再先各]|一[并起块]儿?)*(?:请(?:个?假|了|上)?|[去来]不了|参加不了)"
-_FILLS = "请假的是|时间是|日期|事由|因为?|[都也]是|[帮给替代]|[他她][俩们]?|分|[的是假：]"
+_LINKS = f"[、和及与+（）]|以及|还有|再有就是|另外|[另外]加|连同|连着|单独|一整段|再?加上?|先是|然后|那[天段]|一天|{LENGTH}|(?:{NUMBER}|一)[段期趟次]假?|同志"
+_ASKS = "(?:[也都均全再先各]|一[并起块]儿?)*(?:请(?:个?假|了|上)?|[去来]不了|参加不了)"
+_FILLS = "请假的是|时间是|日期|事由|特此|因为?|[都也]是|[帮给替代]|[他她][俩们]?|分|[的是：]|(?<![年婚病事休产亲])假"
 _PIECE = phrase(
     f"(?P<time>{_A_TIME})|{_A_PERSON}|(?P<pause>[，。； \n])|(?P<link>{_LINKS})|(?P<asks>请假的是|{_ASKS})|(?P<fill>{_FILLS})|(?P<word>.)"
 )
@@ -39,7 +39,7 @@ _IS_NO_REASON = phrase(
 )
 _ASKS_FOR_ANOTHER = phrase(f"(?:{NAME}|我)(?=[替帮代给]{NAME})")
 _IS_MORE_THAN_A_LIST = phrase(f"{TURNS.pattern}|[{OH}]|。.")
-_FOR_ALL = phrase("(?:[都均]|一[并起块]儿?)请")
+_FOR_ALL = phrase("(?:[都均全]|一[并起块]儿?)请")
 
 
 @dataclass(frozen=True, slots=True)

@@ -93,12 +93,10 @@ _PLACES = "沈阳 武汉 兰州 郑州 苏州 常州 温州 金华 宁波 唐山
 """Where people go on duty: 出差沈阳."""
 _DUTIES = "元旦 元宵 夏季 夏天 汛期 周六 周日 周边 安保 安检 法警 白班 全天 全年 单双 明年 季末 宣判"
 """What a meeting settles: 元旦值班."""
-_ADVERBS = (
-    "干脆 何况 毕竟 向来 方才 曾经 简直 尚且 郑重 应当 宁可 宁愿 莫如 时常 严重 申明 包括 连同 齐齐 全数 敬请"
-)
+_COMMON_WORDS = "干脆 何况 毕竟 向来 方才 曾经 简直 尚且 郑重 应当 宁可 宁愿 莫如 时常 严重 申明 包括 连同 齐齐 全数 敬请 纪律"
 NO_NAME = frozenset(
     [
-        *_ADVERBS.split(),
+        *_COMMON_WORDS.split(),
         "查签",
         "麻烦",
         "含泪",
