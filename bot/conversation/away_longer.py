@@ -30,7 +30,7 @@ def still_expected(message: Message, readings: Sequence[Reading], work: Work) ->
     """The sessions that he will miss by his own words, and has no leave of; empty where there is none."""
     first, by = _of_one_day(message, readings), message.sender
     last = first and away_until(message.reader.marked(message.said, by, message.at), first)
-    if first is None or last is None:
+    if first is None or last is None or by.is_exempt(last):
         return ""
     his = leave.standing(work, by, first, last)
     missed = [

@@ -184,7 +184,8 @@ def _without_its_end(heard: Heard, listener: Listener, work: Work) -> Heard:
     pending, readings = work.pending.get(str(incoming.address)), heard.sense.understanding.readings
     of_the_card = waits(pending).readings if pending and pending.shown and not said.event() else ()
     meant = of_the_card or readings
-    if {one.intent for one in meant} - _OF_A_PLAN or (not of_the_card and meant[0].slots.get("notify")):
+    is_for_all = not of_the_card and any(one.slots.get("notify") for one in readings)
+    if not meant or {one.intent for one in meant} - _OF_A_PLAN or is_for_all:
         return heard
     if plan := its_end.the_plan_alone(said):
         return _as_if_said(plan, heard, listener)
