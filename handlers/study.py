@@ -290,7 +290,7 @@ def _known(on: date) -> str:
 
 def _by_himself(message: Message, on: date, about: str) -> str:
     done = f"{wording.comrade(message.sender)}，已登记：{wording.day_of_week(on)}自学{about}。"
-    if message.slots.get("alone"):
+    if message.slots.get("alone") and message.house.calendar.is_study_friday(on):
         return f"{done}自学不算到会；如果是补缺了的学习，请说“{wording.day(on)}的学习补完了”。"
     return f"{done}这天没有安排集中学习，自学不计入到会和集中学习学时。"
 

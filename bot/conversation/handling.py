@@ -86,6 +86,8 @@ def own_matter(
         return together(message, understanding.readings, work)
     if wants_nothing_done(clean(message.text)):
         return Reply(wording.LEFT_AS_IT_WAS)
+    if understanding.rows:
+        return _row_by_row(message, understanding.rows, work, may_write=may_write)
     as_said = message
     with_words = () if understanding.turned else step_with_its_words(message, understanding, work)
     if understanding.stands and message.says(ProblemCue.PLEADS_FOR_TIME) and not understanding.turned:
@@ -131,6 +133,14 @@ def own_matter(
         return reply
     note = _not_entered(understanding.left_out)
     return joined([note, reply] if reply.card else [reply, note])
+
+
+def _row_by_row(message: Message, rows: Sequence[PartSaid], work: Work, *, may_write: bool) -> Reply:
+    """On one card, each as if it had been said alone [decision 208]."""
+    if not may_write:
+        raise MustWrite
+    each = [replace(message.about(one), turned=True, alone=len(rows) == 1) for one in rows]
+    return _all_of(message, each, work)
 
 
 def _is_a_list_of_leaves(read: Understanding) -> bool:

@@ -52,6 +52,7 @@ from bot.language.exactly import put_off
 from bot.language.exactly.gists import has_gist
 from bot.language.figures import question
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
+from bot.language.lists.fragments import fragment
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
 from bot.language.marking.problem_cues import ProblemCue
@@ -313,6 +314,7 @@ def _may_be_more(said: Said, understanding: Understanding) -> bool:
         or said.says(Cue.ASKS_HOW_IT_IS_DOWN)
         or said.says(Cue.IS_THAT_ALL)
         or may_lean(said)
+        or fragment(said) is not None
         or said.says(Cue.AS_IT_WAS_SHOWN)
         or (said.first(NAME) and _tells_who(said.aside()))
     ):

@@ -63,7 +63,7 @@ def put_otherwise(
     own = _named(message, said, work) or work.own.last(message.sender.account, message.at - JUST)
     if own is not None and (instead := _made_up_by_another(message, said, own)) is not None:
         return Understanding((shown_in_its_place(instead, own),))
-    before = _as_told(own, work) if own is not None and (own.talk is None or said.first(NAME)) else None
+    before = as_told(own, work) if own is not None and (own.talk is None or said.first(NAME)) else None
     if (
         own is None
         or before is None
@@ -85,7 +85,7 @@ def _with_another_topic(message: Message, said: Said, work: Work) -> Understandi
     may_be = said.says(Cue.PUTS_RIGHT) and not said.asks and waiting.current(message, work) is None
     own = work.own.last(message.sender.account, message.at - JUST) if may_be else None
     is_a_service = own is not None and any(isinstance(one, Service) for one in own.books)
-    before = _as_told(own, work) if own is not None and is_a_service else None
+    before = as_told(own, work) if own is not None and is_a_service else None
     topic = topic_instead(said.text, before.slots.get("topic", "")) if before is not None else ""
     if own is None or before is None or not topic:
         return None
@@ -111,7 +111,7 @@ def _of_the_same_kind(message: Message, alone: Understanding, said: Said, work: 
     """结对共建李强也去了; 张明还没评诺: what has just been logged is called by its kind, and is no second one."""
     kind = kind_named(said) if scored_words.may_be_of_the_last(said) else None
     own = work.own.last(message.sender.account, message.at - JUST) if kind else None
-    before = _as_told(own, work) if own is not None else None
+    before = as_told(own, work) if own is not None else None
     if own is None or before is None or before.slots.get("activity") != kind or kind == "training":
         return None
     if (
@@ -194,7 +194,7 @@ def _named(message: Message, said: Said, work: Work) -> OwnRecord | None:
 
 def with_any_change(message: Message, said: Said, own: OwnRecord, work: Work) -> Understanding | None:
     """The same of a leave and a study, too, where the words are known to change it; None where they change nothing."""
-    before = _as_told(own, work) or as_said(own, message)
+    before = as_told(own, work) or as_said(own, message)
     if before is None or (said.says(Cue.OF_SERVICES) and not own.books):
         return None
     if _is_of_another_talk(said, before) or is_of_another(said, before, own.recorded_at.date()):
@@ -233,7 +233,7 @@ def _is_of_something_else(understanding: Understanding, said: Said) -> bool:
     return said.asks or named or of_days or any(one.intent not in may_be for one in understanding.readings)
 
 
-def _as_told(own: OwnRecord, work: Work) -> Reading | None:
+def as_told(own: OwnRecord, work: Work) -> Reading | None:
     if own.talk is not None:
         names = [name for talk in work.studies.told_with(own.talk) for name in talk.partners]
         return reading(Intent.LOG_TALK, date=own.talk.on, names=names)

@@ -3,7 +3,7 @@
 Nothing that is only inferred so is written without a yes.
 """
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from bot.conversation import last_question
 from bot.conversation.completing import INSTEAD
@@ -100,6 +100,13 @@ def last_deed(message: Message, work: Work, *, of_a_problem: bool = False) -> Re
     ):
         return None
     return Reading(Intent(kept.readings[0]["intent"]), kept.readings[0]["slots"])
+
+
+def done_at(message: Message, at: datetime, work: Work) -> Reading | None:
+    """The deed for somebody, or in a problem, that was answered at that moment."""
+    kept = (work.pending.get(_place(message, of_a_problem=one)) for one in (True, False))
+    then = next((one.readings[0] for one in kept if one is not None and one.asked_at == at), None)
+    return Reading(Intent(then["intent"]), then["slots"]) if then else None
 
 
 def _place(message: Message, *, of_a_problem: bool) -> str:

@@ -156,6 +156,7 @@ class Understanding:
     `parts`: the same matter by matter, where each gets an answer of its own.
     `stands`: the words that were read, where others were taken back (`turned`), only recalled or left for later.
     `left_out`: words that looked like a deed and were taken for none; the answer says so.
+    `rows`: of a list that was taken apart by rule, each as a plain sentence; it needs no scene and no second look.
     `doubtful`: nothing is lacking; it is `asked` only because such messages are often misread.
     """
 
@@ -167,6 +168,7 @@ class Understanding:
     turned: bool = field(default=False, compare=False)
     left_out: str = field(default="", compare=False)
     doubtful: bool = field(default=False, compare=False)
+    rows: tuple["PartSaid", ...] = field(default=(), compare=False)
 
     @property
     def question(self) -> str | None:

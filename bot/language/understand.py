@@ -37,6 +37,7 @@ from bot.language.exactly.closely import Closely
 from bot.language.exactly.own_file import MAY_WANT_ONE, own_file
 from bot.language.exactly.which_file import as_described, of_its_kind
 from bot.language.intents import Choice, Intent, Reading, Settled, Understanding, Waiting
+from bot.language.lists import as_a_list
 from bot.language.marking.as_words import with_topics_as_words
 from bot.language.marking.branches import BranchNames
 from bot.language.marking.corrections import as_corrected
@@ -68,7 +69,6 @@ from bot.language.slots.desk import documents
 from bot.language.slots.fault_sheet import as_a_sheet
 from bot.language.slots.fills import fill
 from bot.language.slots.findings import findings, lists_findings, rates_a_fault
-from bot.language.slots.leave_list import each_time
 from bot.language.slots.materials import cited, link_in, names_material, of_material
 from bot.language.slots.revoking import names_what_goes
 from bot.language.slots.telling import with_notice
@@ -260,7 +260,7 @@ class Reader:
         found = (what_stands if is_part else in_the_end)(whole, as_said, again)
         if is_part or is_abridged:
             return found
-        if listed := each_time(whole, found):
+        if listed := as_a_list(whole, found, again):
             return listed
         found = self._abridge(
             whole, found, lambda words: self._read(words, speaker, at, Marks(), is_abridged=True)

@@ -1,6 +1,9 @@
 """15号也开了支委会; 七支部的问题是…: the next matter of the card's own kind takes nothing from the card [decision 80]."""
 
+import re
+
 from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking.marks import DAY, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -10,6 +13,16 @@ _PUTS_IT_RIGHT = phrase(
 _ONE_MORE = phrase("[也又][要再]?[开上搞办](?![庭展始班])|还[开上搞]了")
 _ANOTHER_FAULT = phrase("^(?:还有|另外?|下)一[个条]|支部(?:的|存在的|，)问题[是：]")
 _ONE_MORE_REMINDER = phrase("^(?:再|另外，?)提醒我")
+_ALSO_THEN = phrase(
+    f"(?:{DAY}|{TIME}|{PERIOD})[^，。]{{0,3}}(?:[也又]|再(?![早晚往推说]))|^(?:再[加来定设]|另外?[，加]?)[一个条次]*(?:{DAY}|{TIME}|{PERIOD})"
+)
+_IS_A_CHANGE = phrase("不|没|错|[改换挪推调]|提前|应该|其实|也[行成好可]|开庭|出差|有事|再(?:开|上|搞)吧?$")
+
+
+def says_one_more(said: Said) -> bool:
+    """周四也要; 5点再催我一回. 周四也行 only offers another day."""
+    is_one_time = len(re.findall(DAY, said.text)) < 2
+    return is_one_time and said.has(_ALSO_THEN) and not said.asks and not _IS_A_CHANGE.search(said.words)
 
 
 def is_the_next_one(said: Said, alone: Understanding, card: Reading) -> bool:

@@ -47,8 +47,33 @@ def its_head(shown: str) -> str:
     return "\n".join(without_examples(shown).splitlines()[:2])
 
 
+_GIVES_WAY = phrase("代替|[已后]撤[销回]|更改|改为")
+
+
 def takes_the_place_of_another(shown: str) -> bool:
     return "已由本条代替" in shown
+
+
+def takes_its_place(shown: str) -> bool:
+    """What was written just before gives way, at once or with the yes."""
+    return _GIVES_WAY.search(shown) is not None
+
+
+def needs_no_make_up(shown: str) -> bool:
+    """Of the speaker himself."""
+    return shown.startswith("您") and "不用补学" in shown.partition("。")[0]
+
+
+_MISSES_ITS_POINT = phrase("好的。|没有找到|请问(?:要改成什么|和哪几位)|需要登记")
+
+
+def has_missed_its_point(shown: str) -> bool:
+    """Of a few words that were said of the deed before them."""
+    return _MISSES_ITS_POINT.match(shown) is not None
+
+
+def is_a_card(shown: str) -> bool:
+    return "【请确认】" in shown
 
 
 def has_logged_own_study(shown: str) -> bool:

@@ -79,6 +79,8 @@ class Closely:
     members: Callable[[], Sequence[Person]]
 
     def read(self, text: str) -> Understanding:
+        if (listed := self.plainly(text)).rows:
+            return listed
         if MAY_NAME_A_BAND.search(text) and (
             theirs := of_a_band(self.marked(text), self.members, self._in_full)
         ):

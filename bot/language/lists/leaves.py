@@ -4,13 +4,13 @@ Every word of the message is a time, a person, a link between them, the asking, 
 """
 
 import re
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Sequence
 from datetime import date, timedelta
 from itertools import groupby, pairwise
 
 from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading, Understanding
+from bot.language.lists.pieces import Piece, in_clauses, in_pieces, of_kinds, other_words
 from bot.language.marking import away
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PERIOD
@@ -27,12 +27,12 @@ _A_TIME = (
     f"从?(?:(?P<first>{DAY})(?:(?:起|开始)?请?[到至~-](?P<last>{DAY})|(?:起|开始)再?(?:请假?)?(?P<length>{LENGTH}))?"
     f"|(?P<week>{PERIOD})整周)(?:的?(?P<event>{EVENT})|的会)?"
 )
-_A_PERSON = f"(?P<who>{NAME}|我自己|我(?![们妈爸家])|本人)"
+_A_PERSON = f"{NAME}|我自己|我(?![们妈爸家])|本人"
 _LINKS = f"[、和及与+（）]|以及|还有|再有就是|另外|[另外]加|连同|连着|单独|一整段|再?加上?|先是|然后|那[天段]|一天|{LENGTH}|(?:{NUMBER}|一)[段期趟次]假?|同志"
 _ASKS = "(?:[也都均全再先各]|一[并起块]儿?)*(?:请(?:个?假|了|上)?|[去来]不了|参加不了)"
 _FILLS = "请假的是|时间是|日期|事由|特此|因为?|[都也]是|[帮给替代]|[他她][俩们]?|分|[的是：]|(?<![年婚病事休产亲])假"
-_PIECE = phrase(
-    f"(?P<time>{_A_TIME})|{_A_PERSON}|(?P<pause>[，。； \n])|(?P<link>{_LINKS})|(?P<asks>请假的是|{_ASKS})|(?P<fill>{_FILLS})|(?P<word>.)"
+_PIECES = of_kinds(
+    time=_A_TIME, who=_A_PERSON, pause="[，。； \n]", link=_LINKS, asks=f"请假的是|{_ASKS}", fill=_FILLS
 )
 _IS_NO_REASON = phrase(
     "[\ue000-\uf8ff0-9]|[哦啊错不没别返走前后交补批撤改除已原说能来到只或跟同向找顶换问吗？但就才还再]|回(?!乡|老家)|陪(?![护产])|上班|通知|照常|正常|参加$|提醒|以为|结束|开始"
@@ -40,13 +40,6 @@ _IS_NO_REASON = phrase(
 _ASKS_FOR_ANOTHER = phrase(f"(?:{NAME}|我)(?=[替帮代给]{NAME})")
 _IS_MORE_THAN_A_LIST = phrase(f"{TURNS.pattern}|[{OH}]|。.")
 _FOR_ALL = phrase("(?:[都均全]|一[并起块]儿?)请")
-
-
-@dataclass(frozen=True, slots=True)
-class _Piece:
-    kind: str
-    found: re.Match[str]
-    clause: int
 
 
 def each_time(said: Said, as_read: Understanding) -> Understanding | None:
@@ -57,7 +50,7 @@ def each_time(said: Said, as_read: Understanding) -> Understanding | None:
         return None
     if said.in_its_mood().puts_a_question or supposes(said.words) or held_back(said.words):
         return None
-    pieces = list(_pieces(_ASKS_FOR_ANOTHER.sub("", said.text)))
+    pieces = in_pieces(_PIECES, _ASKS_FOR_ANOTHER.sub("", said.text))
     times = [one for one in pieces if one.kind == "time"]
     if not 1 < len(times) <= MOST or not _is_a_list(said, pieces):
         return None
@@ -75,49 +68,37 @@ def each_time(said: Said, as_read: Understanding) -> Understanding | None:
     return Understanding(readings, stands=said.words, turned=True)
 
 
-def _pieces(text: str) -> Iterator[_Piece]:
-    clause = 0
-    for found in _PIECE.finditer(text):
-        kind = next(one for one in ("time", "who", "pause", "link", "asks", "fill", "word") if found[one])
-        clause += kind == "pause"
-        if kind != "pause":
-            yield _Piece(kind, found, clause)
-
-
-def _reasons(pieces: Sequence[_Piece]) -> list[str]:
-    runs = groupby(pieces, key=lambda one: (one.kind == "word", one.clause))
-    return ["".join(one.found[0] for one in run) for (are_words, _), run in runs if are_words]
-
-
-def _letters(piece: _Piece) -> str:
+def _letters(piece: Piece) -> str:
     """t for a time, a for the asking, which may stand within one, w for any other word."""
     if piece.kind == "time":
         return "ta" if "请" in piece.found[0] else "t"
     return {"asks": "a", "word": "w"}.get(piece.kind, "-")
 
 
-def _is_a_list(said: Said, pieces: Sequence[_Piece]) -> bool:
+def _is_a_list(said: Said, pieces: Sequence[Piece]) -> bool:
     """Leave is asked for each time: in its own clause, as one of a row, or for all of them at once."""
-    if any(len(one) > A_REASON or _IS_NO_REASON.search(one) for one in _reasons(pieces)):
+    if any(len(one) > A_REASON or _IS_NO_REASON.search(one) for one in other_words(pieces)):
         return False
-    clauses = [list(own) for _, own in groupby(pieces, key=lambda one: one.clause)]
+    clauses = in_clauses(pieces)
     kinds = ["".join(map(_letters, own)) for own in clauses]
     is_headed = any("a" in one and "t" not in one for one in kinds)
     counts_them = [one.days for one in said.values(LENGTH)] == ["".join(kinds).count("t")]
 
-    def is_asked_for(own: Sequence[_Piece], kind: str) -> bool:
-        if re.search("t[^t]*w[^t]*t", kind) or (kind.strip("w") and re.search(KIN, "".join(_reasons(own)))):
+    def is_asked_for(own: Sequence[Piece], kind: str) -> bool:
+        if re.search("t[^t]*w[^t]*t", kind) or (
+            kind.strip("w") and re.search(KIN, "".join(other_words(own)))
+        ):
             return False  # the second may be the day of the reason; a child has leave of its school
         if kind[0] == "t" and "a" not in kind and "a" in "".join(kinds[: own[0].clause]) and not is_headed:
             return said.has(_FOR_ALL) or counts_them  # a day that only follows may put the first right
-        why = "，".join(_reasons(own))
+        why = "，".join(other_words(own))
         tells_why = is_headed and (counts_them or why.startswith("在") or away.reason(why) is not None)
         return "t" not in kind or "a" in kind or "w" not in kind or tells_why or said.has(_FOR_ALL)
 
     return "a" in "".join(kinds) and all(map(is_asked_for, clauses, kinds))
 
 
-def _whose(said: Said, pieces: Sequence[_Piece]) -> list[list[str | None]]:
+def _whose(said: Said, pieces: Sequence[Piece]) -> list[list[str | None]]:
     """Of each time: those named before it, or all through those named behind it. Nothing where that is not clear."""
     told = [one for one in pieces if one.kind in ("time", "who", "word")]
     if any(
@@ -141,7 +122,7 @@ def _whose(said: Said, pieces: Sequence[_Piece]) -> list[list[str | None]]:
     return [names for row, names in zip(rows, people, strict=True) for _ in row]
 
 
-def _name(said: Said, who: _Piece) -> str | None:
+def _name(said: Said, who: Piece) -> str | None:
     """None for the speaker; empty where it is not known who."""
     if not re.fullmatch(NAME, who.found[0]):
         return None
@@ -181,13 +162,13 @@ def _lie_apart(each: Sequence[tuple[str | None, Ends]]) -> bool:
 
 
 def _leave(
-    said: Said, pieces: Sequence[_Piece], time: _Piece, ends: tuple[date, date], name: str | None
+    said: Said, pieces: Sequence[Piece], time: Piece, ends: tuple[date, date], name: str | None
 ) -> Reading:
     """The reason is its own, or the one that is told without a time."""
     timed = {one.clause for one in pieces if one.kind == "time"}
-    own = _reasons([one for one in pieces if one.clause == time.clause])
-    of_all = _reasons([one for one in pieces if one.clause not in timed]) or (
-        _reasons(pieces) if len(_reasons(pieces)) == 1 else []
+    own = other_words([one for one in pieces if one.clause == time.clause])
+    of_all = other_words([one for one in pieces if one.clause not in timed]) or (
+        other_words(pieces) if len(other_words(pieces)) == 1 else []
     )
     why = reason(said.part(f"请假，{'，'.join(own or of_all)}")) if own or of_all else None
     event: Event | None = said.marks.value(time.found["event"]).event if time.found["event"] else None
