@@ -25,7 +25,7 @@ from bot.domain.case import Stage
 from bot.language.context import how_it_went
 from bot.language.intents import PEOPLE, SAID, Intent, Reading
 from bot.language.lists.fragments import Fragment, How, fragment
-from bot.language.lists.laid_over import laid_over, problems_named
+from bot.language.lists.laid_over import VERBS_OF, laid_over, problems_named
 from bot.language.marking.said import reading
 from bot.store.entry import OwnRecord
 from bot.store.pendings import Pending
@@ -84,7 +84,9 @@ def _last(message: Message, waits: Pending | None, work: Work) -> Last | None:
     if waits is not None:
         card = waiting.waits(waits).readings
         is_in_view = waits.shown and answer[0].card is not None and message.at - waits.asked_at <= FRESH
-        return Last(card[-1], card) if is_in_view else None
+        kinds = {one.intent for one in card}
+        is_of_one_kind = len(kinds) == 1 and kinds <= {*VERBS_OF, *_TERMS_OF_A_STEP}
+        return Last(card[-1], card) if is_in_view and is_of_one_kind else None
     exchange = last_exchange(message, work)
     own = exchange.own and exchange.entry if exchange is not None else None
     if own and (deed := as_told(own, work) or as_said(own, message) or _of_a_colleague(own, message)):
@@ -171,6 +173,8 @@ def _shown(
             return True
         if usual.waits and {one.intent for one in usual.waits} != {one.intent for one in card}:
             return True
+        if not {told.said.plain(one) for one in told.old}.isdisjoint(_people_on(usual.waits)):
+            return True
         takes_its_place = how_it_went.takes_its_place(usual.reply.text)
         if told.how is How.INSTEAD:
             return last.own is not None and not takes_its_place
@@ -186,6 +190,10 @@ def _shown(
     return [SecondTry(is_needed, answer, lambda found: not found.wrote and not found.is_poor)] if new else []
 
 
+def _people_on(card: Sequence[Reading]) -> list[str]:
+    return [name for one in card for name in one.slots.get(PEOPLE) or one.slots.get("names") or ()]
+
+
 def _does_not_name(values: Sequence[str], usual: Tried) -> bool:
     return not _has_acted(usual) or any(one not in usual.reply.text for one in values)
 
@@ -199,7 +207,7 @@ def _its_values(one: Reading) -> list[str]:
     slots = one.slots
     if isinstance(slots.get("item"), int):
         return [wording.item_number(str(slots["item"]))]
-    days = [wording.day(date.fromisoformat(slots[name])) for name in ("date", "from") if name in slots]
+    days = [wording.day(date.fromisoformat(slots[name])) for name in ("date", "from", "to") if name in slots]
     length = [wording.duration(slots["minutes"])] if slots.get("minutes") else []
     return [
         *days,

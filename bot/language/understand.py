@@ -10,6 +10,7 @@ from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Person, Roster
 from bot.domain.standard import Standard
 from bot.language.choice.beside_a_card import Settling
+from bot.language.choice.by_its_name import without_its_doubt
 from bot.language.choice.carried_over import (
     all_of_him,
     going_on,
@@ -20,7 +21,6 @@ from bot.language.choice.carried_over import (
     without_their_total,
 )
 from bot.language.choice.judging import judged
-from bot.language.choice.kinds import kind
 from bot.language.choice.manners import (
     however_it_is_said,
     is_a_matter,
@@ -31,6 +31,7 @@ from bot.language.choice.manners import (
 from bot.language.choice.may_i import without_what_is_only_asked
 from bot.language.choice.offering import guesses, is_remark
 from bot.language.choice.one_matter import each_once, one_matter, with_an_arrival, without_an_arrival
+from bot.language.choice.small_talk import small_talk
 from bot.language.choice.still_to_do import as_one_leave, without_what_is_still_to_do, without_what_stays
 from bot.language.choice.taught import Taught
 from bot.language.exactly.closely import Closely
@@ -48,7 +49,7 @@ from bot.language.marking.framed import within_their_frames
 from bot.language.marking.headed import with_their_labels
 from bot.language.marking.items import mark_items
 from bot.language.marking.marks import BRANCH, MarkKind, Marks
-from bot.language.marking.mood import Mood, forwarded, speaks_of_somebody
+from bot.language.marking.mood import Mood, forwarded
 from bot.language.marking.names import Directory
 from bot.language.marking.numbers import mark_numbers
 from bot.language.marking.said import Said
@@ -266,7 +267,7 @@ class Reader:
             whole, found, lambda words: self._read(words, speaker, at, Marks(), is_abridged=True)
         )
         uncorrected = partial(self._marked, plain, speaker, at, mend=lambda text, _: text)
-        return without_what_is_struck(whole, lambda: uncorrected(Marks()), found)
+        return without_what_is_struck(whole, lambda: uncorrected(Marks()), without_its_doubt(whole, found))
 
     def _as_said(self, whole: Said, plain: str) -> Understanding:
         studied = of_material(whole.aside().in_its_mood()) if names_material(plain) else None
@@ -292,23 +293,12 @@ class Reader:
         found = without_their_total(whole, on_each_day(whole, found))
         found = without_overruled(all_of_him(whole, found), whole.words)
         found = without_what_stays(whole, without_what_is_still_to_do(whole, as_one_leave(whole, found)))
-        return _found(with_notice(found, whole.words) or [self._small_talk(whole)], whole)
+        return _found(with_notice(found, whole.words) or [small_talk(whole)], whole)
 
     def _is_for_a_colleague(self, text: str) -> bool:
         """@高翔 到了自己签; 夏雨你去催催他"""
         called = _CALLS_UPON.match(text) or _SENDS_SOMEBODY.match(clean(text).lstrip("，。！ "))
         return called is not None and self._people.is_name(called[1])
-
-    def _small_talk(self, whole: Said) -> Reading:
-        about = kind(whole.words)
-        if about != "human":
-            return Reading(
-                Intent.OTHER, {"kind": about} if about and not speaks_of_somebody(whole.text) else {}
-            )
-        # 六支部书记 is a person for everything else; here it tells whose secretary is looked for
-        text = self._branches.mark(whole.words.replace("书记", "，"), whole.marks)
-        branch = replace(whole, text=text).branch_name(default=False)
-        return Reading(Intent.OTHER, {"kind": about, **({"branch": branch} if branch else {})})
 
     def guesses(self, text: str, speaker: Person, at: datetime) -> tuple[Choice, ...]:
         """What might be meant by a message that was not understood, to be offered."""

@@ -64,7 +64,8 @@ def each_entry(
     except NoTable:
         return None
     is_a_guess = as_read.asked is not None or as_read.readings[0].intent is not INTENTS[deed]
-    if len(entries) == 1 and not (is_a_guess and told.is_plain):
+    is_named = told.is_plain or (deed == "studies" and "自学" in said.words)
+    if len(entries) == 1 and not (is_a_guess and is_named):
         return None
     is_alone = said.has(entry_words.BY_HIMSELF)
     sentences = [_with_its_topic(one, as_read, len(entries)).sentence(is_alone=is_alone) for one in entries]

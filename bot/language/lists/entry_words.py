@@ -20,7 +20,7 @@ FILLS = (
 )
 
 PIECES = of_kinds(
-    pause=f"(?:^|(?<=[，。；： \n]))（?{NUMBER}[）.]|[，。；！~… \n]",
+    pause=f"(?:^|(?<=[，。；： \n]))（?{NUMBER}[）.]|[，。；！~…|/【】→ \n]",
     total=f"(?:[一总]共|共计?|合计|累计|加起来)(?:自?学习?|{EVENT}|[了有是])*(?P<in_all>{LENGTH})",
     days=f"[从自]?(?P<first>{DAY})(?:(?:起|开始)?[到至~-](?P<last>{DAY})止?)?(?:那天)?的?(?:{PART}|[早晚]|后晌|晌午)?",
     nth=f"[头第前后](?:{NUMBER}天|[一二三]天|{LENGTH}(?={LENGTH}))|次日",

@@ -36,8 +36,9 @@ _A_VALUE = f"(?:{DAY}|{LENGTH}|{NAME}|{BRANCH}|{ITEM}|{NUMBER})"
 _PIECES = of_kinds(
     pause="[，。；！~… \n]",
     excuse=f"[多少漏][打按写输敲]了?(?:{NUMBER}?个|一个){NUMBER}?[零点]?",
-    old=f"(?:不是|没有|并非)跟?(?P<not_this>{_A_VALUE}|{PERIOD})的?|(?P<wrong>{_A_VALUE})(?=的?(?:不对|[写说打记]?错|[改换][成为到]))",
+    old=f"(?:不是|没有|并?非)跟?(?P<not_this>{_A_VALUE}|{PERIOD})的?|(?P<wrong>{_A_VALUE})(?=的?(?:不对|[写说打记]?错|[改换][成为到]))",
     once=f"(?:{NUMBER}|一)[次回遍条笔趟个位]|(?:{NUMBER}|一)(?=起|块|并|样|下)",
+    until=f"(?:一直)?[要得]?(?:请|搞|休|住|开|延长?|续)?(?<![改换挪提前推])到(?P<end>{DAY})(?:才(?:能?回来?|结束|完)|为止|止)?",
     days=f"(?P<first>{DAY})(?:[到至~-](?P<last>{DAY}))?(?:那[天次期回])?",
     length=LENGTH,
     person=NAME,
@@ -59,8 +60,9 @@ _PIECES = of_kinds(
     fill=f"对了?|不好意思|抱歉|日[期子]|原因|理由|(?<=样的)问题|[得要](?=请)|(?<=再)来|帮|[{OH}嘛呗啦]|那个|[块起下]|{entry_words.LINKS}|{entry_words.FILLS}",
 )
 VERBS = frozenset({"leave", "made_up", "talks", "serves", "studies", "says_yes", "says_no"})
-_VALUES = frozenset({"days", "length", "person", "branch", "item", "figure", "title"})
-_OWNS_TO_A_SLIP = phrase(f"{SLIPS.pattern}|错|[翻查看对]了?一?下")
+_VALUES = frozenset({"until", "me", "days", "length", "person", "branch", "item", "figure", "title"})
+_OWNS_TO_A_SLIP = phrase(f"{SLIPS.pattern}|错|[翻查看对]了?一?下|又(?:通知|说|变)了?$")
+_IS_A_REASON = phrase("(?:因为?|[要得去])[一-鿿]+")
 _HAS_FORGOTTEN = phrase("忘|漏|想起")
 _MAY_TURN_IT = phrase("[\ue000-\uf8ff0-9不没未谁几啥哪查问催缺差欠交发改推提延挪到前后早晚多少比]")
 _IS_NO_DEED = phrase("的记录|算了|不[要用]|撤|删|取消|别|再[^，请记登补加]{0,5}[学看谈聊去做](?!.*[了过])")
@@ -74,7 +76,7 @@ class How(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Fragment:
-    """Its values are marks of `said`. `old`: those that are said to be wrong. `whose`: 他, 我, or nothing."""
+    """Its values are marks of `said`. `old`: those that are said to be wrong. `whose`: 他, 我, or nothing. `until`: a new last day."""
 
     said: Said
     how: How
@@ -88,13 +90,19 @@ class Fragment:
     titles: tuple[str, ...]
     old: tuple[str, ...]
     whose: str
+    until: str
 
 
 def fragment(said: Said) -> Fragment | None:
-    if len(said.text) > LONGEST or not ANY_MARK.search(said.text) or re.search(TIME, said.text):
+    if (
+        len(said.text) > LONGEST
+        or not (ANY_MARK.search(said.text) or "也请" in said.text)
+        or re.search(TIME, said.text)
+    ):
         return None
     said = with_figures_as_days(said)
     each = [_as_an_excuse(own) for own in in_clauses(in_pieces(_PIECES, said.text))]
+    each = each[:1] if each[1:] and _asks_leave_with_its_reason(*each) else each
     told = [one for own in each for one in own]
     kinds = {one.kind for one in told}
     titles = [one for one in other_words(told) if entry_words.IS_A_TITLE.fullmatch(one)]
@@ -105,8 +113,8 @@ def fragment(said: Said) -> Fragment | None:
         "学习"
     }:
         return None
-    is_instead = not kinds.isdisjoint({"instead", "old", "excuse"})
-    is_more = "more" in kinds
+    is_instead = not kinds.isdisjoint({"instead", "old", "excuse", "until"})
+    is_more = "more" in kinds and "until" not in kinds
     if (is_instead and is_more) or (unknown and not is_instead) or kinds.isdisjoint(_VALUES):
         return None
 
@@ -132,7 +140,15 @@ def fragment(said: Said) -> Fragment | None:
         (*(said.plain(one) for one in all_of("title")), *titles),
         tuple(one.found["not_this"] or one.found["wrong"] for one in told if one.kind == "old"),
         "我" if "me" in kinds else "他" if "him" in kinds else "",
+        next((one.found["end"] for one in told if one.kind == "until"), ""),
     )
+
+
+def _asks_leave_with_its_reason(asked: Sequence[Piece], *others: Sequence[Piece]) -> bool:
+    """我也请一个，要接待当事人"""
+    words = "".join(one.text for own in others for one in own)
+    is_a_reason = len(words) <= AN_EXCUSE and _IS_A_REASON.fullmatch(words) is not None
+    return is_a_reason and {"leave", "more"} <= {one.kind for one in asked}
 
 
 def _as_an_excuse(own: Sequence[Piece]) -> Sequence[Piece]:

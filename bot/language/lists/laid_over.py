@@ -15,7 +15,7 @@ from bot.language.marking.said import Said
 from bot.language.slots.near_it import near
 
 HOUR, FEWEST_MINUTES, A_DAYS_WORK, LAST_OF_A_MONTH = 60, 10, 12 * 60, 31
-_VERBS = {
+VERBS_OF = {
     Intent.LOG_STUDY: {"studies"},
     Intent.MAKE_UP: {"made_up", "studies"},
     Intent.LOG_TALK: {"talks"},
@@ -47,14 +47,16 @@ def laid_over(told: Fragment, deed: Reading) -> tuple[Reading, ...]:
     """One more of its kind, or several; of a correction, the one that takes its place. None at all where it does not fit."""
     is_a_service = deed.slots.get("activity", "volunteering") == "volunteering"
     if (
-        deed.intent not in _VERBS
+        deed.intent not in VERBS_OF
         or not is_a_service
-        or not told.verbs <= _VERBS[deed.intent]
+        or not told.verbs <= VERBS_OF[deed.intent]
         or told.branches
     ):
         return ()
     if deed.intent is Intent.LEAVE and not {"date", "from"} & set(deed.slots):
         return ()
+    if told.until:
+        return _with_another_end(told, deed)
     try:
         days, lengths, people = _days(told, deed), _lengths(told, deed), _people(told, deed)
     except DoesNotFit:
@@ -75,6 +77,18 @@ def laid_over(told: Fragment, deed: Reading) -> tuple[Reading, ...]:
     )
     is_new = all(_facts(one) != _facts(deed) for one in each)
     return each if is_new and (told.how is not How.INSTEAD or len(each) == 1) else ()
+
+
+def _with_another_end(told: Fragment, deed: Reading) -> tuple[Reading, ...]:
+    """又通知了，要到25号, of a leave of several days."""
+    said, slots = told.said, deed.slots
+    if "to" not in slots or told.days or told.people or told.lengths or told.figures or told.items:
+        return ()
+    last = said.marks.value(told.until).not_before(
+        date.fromisoformat(slots["from"]), said.today, said.calendar
+    )
+    is_another = last is not None and slots["from"] < str(last) != slots["to"]
+    return (Reading(deed.intent, {**_what_holds(told, deed), "to": str(last)}),) if is_another else ()
 
 
 def _is_of_it(said: Said, old: str, deed: Reading) -> bool:

@@ -83,7 +83,7 @@ def _holds_on(first: re.Match[str], second: re.Match[str], marks: Marks) -> bool
         is_of_it = _HEADS_A_DEED.match(opening) and _kinds(between + follows, marks) <= _kinds(opening, marks)
         is_missed = day.weekday and Event.FRIDAY_STUDY in _kinds(opening, marks)
         return bool(is_its_day and is_of_it) and not (is_missed or _NOT_THEN.search(between))
-    if between in ("和", "、", "跟") and before.day and day.day:
+    if between in ("和", "、", "跟", " ") and before.day and day.day:
         return bool(day.day > before.day)  # 1月8日请假，15日、22日也请
     if not _is_the_same_deed(opening, leads, follows):
         return False

@@ -161,6 +161,9 @@ def study(said: Said) -> Reading:
     """When, how long, and what."""
     topic, rest = take_topic(said, studied=True)
     event = said.event()
+    if topic and rest.first(DAY) is None and (its_day := _DAY_IN_A_TOPIC.search(said.text)):
+        topic, rest = take_topic(said.part(said.text.replace(its_day[0], "，")), studied=True)
+        rest = rest.part(its_day[0] + rest.text)
     day = rest.session_day(event, Tense.PAST) or (
         _unless_last_night(rest) if rest.first(DAY) is None else None
     )
@@ -186,6 +189,8 @@ def study(said: Said) -> Reading:
     return reading(Intent.LOG_STUDY, date=day, minutes=minutes, topic=text, alone=alone)
 
 
+_DAY_IN_A_TOPIC = phrase(f"(?<=[！|/+]){DAY}(?:{PART}|[早晚])?(?=[|/]|{LENGTH})")
+"""自学卡！昨晚45分钟: a sign sets it off, though that is no pause."""
 _SO_MANY = phrase(f"(?:自学|[学看读]了|{EVENT}了?)({NUMBER})分(?:[，。 ]|$)")
 
 
