@@ -35,6 +35,7 @@ from bot.language.context.its_subject import may_lean
 from bot.language.context.made_good import may_tell_of_it
 from bot.language.context.misunderstood import SetStraight, meant
 from bot.language.context.moved_again import may_move_it
+from bot.language.context.other_than_planned import may_be_a_change
 from bot.language.context.readdressing import may_readdress
 from bot.language.context.recalling import may_call_back
 from bot.language.context.repeating import likewise
@@ -321,7 +322,7 @@ def _may_be_more(said: Said, understanding: Understanding) -> bool:
         return True
     if understanding.readings[0].intent is Intent.QUERY_REMINDERS and not said.speaker.roles:
         return True  # 你已经提醒过他们了？
-    if said.speaker.offices and task_given(said):
+    if said.speaker.offices and (task_given(said) or may_be_a_change(said, is_in_hand=not said.event())):
         return True
     if said.speaker.roles and (may_stay_with_a_branch(said, understanding) or may_be_a_sheet(said)):
         return True

@@ -13,7 +13,7 @@ from bot.conversation import repeating, waiting
 from bot.conversation.for_others import shown_first
 from bot.conversation.handling import together
 from bot.conversation.leave_shifted import with_other_bounds
-from bot.conversation.plan_in_hand import left_open, moved, moved_in_any_words
+from bot.conversation.plan_in_hand import by_what_differs, left_open, moved, moved_in_any_words
 from bot.conversation.read_anew import is_his_own
 from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry, Tried
@@ -23,13 +23,14 @@ from bot.conversation.who_is_concerned import on_its_card
 from bot.domain import permissions
 from bot.domain.activity import Activity
 from bot.language.choice.still_to_do import NOT_YET
-from bot.language.context import dues_shown, made_good, replies, scored_again
+from bot.language.context import dues_shown, how_it_went, made_good, replies, scored_again
 from bot.language.context.dues_stand import DuesStand, how_they_stand, may_tell_of_dues, months_in, names_them
 from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY
 from bot.language.marking.said import Said, reading
 from bot.language.slots.activities import its_particulars
+from bot.language.slots.telling import wants_all_told
 from bot.language.text.likeness import share_in
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -49,8 +50,38 @@ def as_weighed(message: Message, alone: Understanding, work: Work) -> list[Secon
     pending = waiting.current(message, work) if message.sender.offices else None
     is_open = pending is None or pending.expires_at > message.at
     turn = _utterance(message, alone, pending, work) if message.sender.offices and is_open else None
-    now = moved_in_any_words(turn) if turn else ()
-    if not turn or not now:
+    if turn is None:
+        return []
+    return [*_as_it_differs(turn, pending), *_by_the_weights(turn, pending)]
+
+
+def _as_it_differs(turn: Utterance, pending: Pending | None) -> list[SecondTry]:
+    """Unless the usual answer shows just that, or is of several matters."""
+    now = by_what_differs(turn)
+    if not now:
+        return []
+    is_for_all = {"notify": True} if wants_all_told(turn.said.words) else {}
+
+    def is_needed(usual: Tried) -> bool:
+        if usual.wrote or usual.waits[1:]:
+            return False
+        is_shown = [one.intent for one in usual.waits] == [now[0].intent] and how_it_went.is_a_card(
+            usual.reply.text
+        )
+        return not is_shown or not _when_and_where(now[0]).items() <= _when_and_where(usual.waits[0]).items()
+
+    move = (Reading(now[0].intent, {**now[0].slots, **is_for_all}),)
+    return [SecondTry(is_needed, lambda: _shown(turn, move, pending))]
+
+
+def _when_and_where(plan: Reading) -> dict[str, str]:
+    slots = {"to": plan.slots.get("date"), **plan.slots}
+    return {name: slots[name] for name in ("to", "time", "place") if slots.get(name)}
+
+
+def _by_the_weights(turn: Utterance, pending: Pending | None) -> list[SecondTry]:
+    now = moved_in_any_words(turn)
+    if not now:
         return []
 
     def is_needed(usual: Tried) -> bool:

@@ -11,7 +11,8 @@ from bot.conversation.utterance import Readings, Utterance
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Activity, State
 from bot.language.cards.some_of import still_open
-from bot.language.context import moved_again, replies
+from bot.language.context import moved_again, other_than_planned, replies
+from bot.language.context.other_than_planned import Plan
 from bot.language.intents import Intent, Reading, Values
 from bot.language.marking.said import Said, reading
 
@@ -32,6 +33,39 @@ def moved_in_any_words(turn: Utterance) -> Readings:
     if not _may_be_a_move(turn) or not moved_again.may_be_weighed(turn.said):
         return ()
     return _changed(turn, _plan_in_hand(turn) or _plan_named(turn), moved_again.as_weighed)
+
+
+def by_what_differs(turn: Utterance) -> Readings:
+    """The meeting that he names, or has in hand, with whatever his words have and it has not [decision 210]."""
+    said, card = turn.said, turn.card
+    if card[1:] or not other_than_planned.may_be_a_change(said, is_in_hand=bool(card) or not said.event()):
+        return ()
+    if turn.on_the_card(Intent.PLAN_MEETING):
+        return _announced_otherwise(said, card[0])
+    if card != turn.on_the_card(Intent.MOVE_MEETING):
+        return ()
+    if card or said.event() is None:
+        plan = (
+            None
+            if turn.is_plainly_something_but(*_TAKEN_FOR_A_MOVE, Intent.PLAN_MEETING)
+            else _plan_in_hand(turn)
+        )
+    else:
+        named = _coming(turn, other_than_planned.day_it_is_called_by(said))
+        plan = named[0] if len(named) == 1 else None
+    return _changed(turn, plan, lambda said, *now: other_than_planned.what_differs(said, Plan(*now)))
+
+
+def _announced_otherwise(said: Said, card: Reading) -> Readings:
+    slots = card.slots
+    if "date" not in slots or said.event_code() not in (None, slots.get("event")):
+        return ()
+    shown = Plan(date.fromisoformat(slots["date"]), slots.get("time") or "", slots.get("place") or "")
+    now = {
+        "date" if name == "to" else name: one
+        for name, one in other_than_planned.what_differs(said, shown).items()
+    }
+    return (Reading(card.intent, {**slots, **now}),) if now else ()
 
 
 def _may_be_a_move(turn: Utterance) -> bool:

@@ -10,12 +10,13 @@ from bot.language.cards.new_values import new_time
 from bot.language.intents import Values
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.rooms import ROOM
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.changes import in_that_week
 from bot.language.slots.places import on_another_floor
 from bot.language.slots.restating import SHIFTED
-from bot.language.weighed.replanning import ROOM, wanted
+from bot.language.weighed.replanning import wanted
 
 LONGEST = 50
 

@@ -44,6 +44,7 @@ class Told:
     counts: set[int] = field(default_factory=set)
     totals: set[int] = field(default_factory=set)
     is_plain: bool = True
+    has_remarks: bool = False
 
 
 def as_cells(said: Said, deed: str) -> Told:
@@ -77,6 +78,7 @@ class _Cells:
         if self._is_a_remark(own, text):
             if entry_words.DENIES_IT.search(self._said.marks.plain(text)):
                 raise NoTable
+            self.told.has_remarks |= WORD in kinds
             for one in own:
                 if one.kind in ("period", "length"):
                     self._piece(one, own)

@@ -64,8 +64,11 @@ def each_entry(
     except NoTable:
         return None
     is_a_guess = as_read.asked is not None or as_read.readings[0].intent is not INTENTS[deed]
-    is_named = told.is_plain or (deed == "studies" and "自学" in said.words)
-    if len(entries) == 1 and not (is_a_guess and is_named):
+    is_only_talk = as_read.asked is None and as_read.readings[0].intent is Intent.OTHER
+    is_of_another_day = [str(one.day) for one in entries] != [one.slots.get("date") for one in as_read.readings]
+    if (is_only_talk and told.has_remarks) or ((is_only_talk or len(entries) == 1) and not told.is_plain):
+        return None
+    if len(entries) == 1 and not is_a_guess and (told.has_remarks or not is_of_another_day):
         return None
     is_alone = said.has(entry_words.BY_HIMSELF)
     sentences = [_with_its_topic(one, as_read, len(entries)).sentence(is_alone=is_alone) for one in entries]

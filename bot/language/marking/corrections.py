@@ -2,7 +2,20 @@
 
 import re
 
-from bot.language.marking.marks import ANY_MARK, DAY, EVENT, PERIOD, TIME, MarkKind, Marks, kind_of
+from bot.language.marking.marks import (
+    ANY_MARK,
+    DAY,
+    EVENT,
+    LENGTH,
+    NAME,
+    NUMBER,
+    PERIOD,
+    TIME,
+    MarkKind,
+    Marks,
+    kind_of,
+)
+from bot.language.marking.rooms import ROOM
 from bot.language.phrase import phrase
 
 _MARK, _WORD = ANY_MARK.pattern, "[^，。；\n\ue000-\uf8ff]"
@@ -42,6 +55,7 @@ def as_corrected(text: str, marks: Marks) -> str:
     text = _NOT_BUT.sub(r"\1，是", text)
     for _ in range(MOST):
         mended = _not_asked(text) or _named_again(text, marks) or _both_again(text) or _said_again(text)
+        mended = mended or _at_once(text) or _at_the_end(text)
         if not mended:
             break
         text = mended
@@ -110,3 +124,49 @@ def _said_again(text: str) -> str:
         if re.fullmatch(f"{_WORD}{{0,{NEAR}}}", between):
             return before[: old.start()] + text[found.start("new") :]
     return ""
+
+
+_I_MEAN = f"{_PAUSE}?(?:{_OH}?(?:我是说|口误|不不|说错了|啊对){_PAUSE}?|{_OH}不(?!是)对?{_PAUSE}?)(?:应该)?是?"
+_RIGHT_BEHIND_IT = (
+    *(phrase(f"{kind}{_I_MEAN}(?={kind})") for kind in (DAY, TIME, LENGTH, NAME, EVENT)),
+    *(phrase(f"{kind}，?[啊呃](?={kind}(?![也都还和、]))") for kind in (DAY, TIME)),
+    phrase(f"{NUMBER}[啊呃](?={LENGTH})"),
+    phrase(f"{ROOM}{_I_MEAN}在?(?={ROOM})"),
+)
+_IS_A_ROW = phrase(f"({DAY})啊，?{DAY}啊|都")
+"""周一啊周二啊都学了"""
+
+
+def _at_once(text: str) -> str:
+    """老陈我是说老党; 小会议室不不大会议室: the one right before it gives way."""
+    found = (
+        next(filter(None, (one.search(text) for one in _RIGHT_BEHIND_IT)), None)
+        if _MAY_BE_ONE.search(text)
+        else None
+    )
+    if found is None or _OF_A_RECORD.search(text) or (found[0].endswith("啊") and _IS_A_ROW.search(text)):
+        return ""
+    return text[: found.start()] + text[found.end() :]
+
+
+_MAY_BE_ONE = phrase(f"{_OH}|我是说|口误|不不|说错了")
+_AFTERTHOUGHT = phrase(
+    f"{_PAUSE}*(?:(?:日期|时间|时长)(?:[写打说]?错了|不对){_PAUSE}?(?:应该)?是?|(?:等[下等]{_PAUSE}?)?应该是|等[下等]{_PAUSE}?是)(?P<new>{DAY}|{TIME}|{LENGTH})吧?。?$"
+)
+_IS_WHOLE = phrase(f"提醒我.|设.?提醒|(?:自学|志愿)[^。]*{LENGTH}")
+_WAS_LOGGED = phrase("[登记报录][的过]|之前|上次|那次")
+
+
+def _at_the_end(text: str) -> str:
+    """4点提醒我收党费，应该是5点: behind a whole deed, however far back the only other of its kind stands."""
+    found = _AFTERTHOUGHT.search(text)
+    before = text[: found.start()] if found else ""
+    if (
+        found is None
+        or not _IS_WHOLE.search(before)
+        or _OF_A_RECORD.search(text)
+        or _WAS_LOGGED.search(before)
+    ):
+        return ""
+    alike = [one for one in ANY_MARK.findall(before) if kind_of(one) == kind_of(found["new"])]
+    return before.replace(alike[0], found["new"]) if len(alike) == 1 else ""

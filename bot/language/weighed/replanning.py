@@ -5,17 +5,14 @@ The others are turned down, stay, or belong to the reason. The weights are made 
 
 import re
 
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, TIME
+from bot.language.marking.marks import DAY, LENGTH, NUMBER, TIME
+from bot.language.marking.rooms import ROOM
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.weighed.cast import around
 from bot.language.weighed.weighing import Noticed, lettered, pieces, speaks_for
 
 TABLE = "replanned"
-ROOM = (
-    f"(?:{NUMBER}[楼层]的?)?(?:[东西南北]头?的?)?(?:第?{NUMBER}号?|{EVENT}(?=会议室)|{NAME}的?(?=办公室))?[大小]?(?:党员|党建|视频|多功能)?"
-    "(?:会议室|活动室|图书室|阅览室|报告厅|法庭|审判庭|礼堂|教室|接待室|调解室|办公室|多功能厅)"
-)
 _VALUE = phrase(f"(?P<R>{ROOM}|{NUMBER}楼|{NUMBER}室?)|(?P<T>{TIME})|(?P<D>{DAY})|(?P<L>{LENGTH})")
 A_ROOM = range(101, 2000)
 
