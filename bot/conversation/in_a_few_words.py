@@ -63,6 +63,8 @@ def second_tries(
         return []
     if "item" in last.deed.slots:
         return _of_a_step(message, told, last, goes_on, work)
+    if words := _for_somebody_else(told, last):
+        return [SecondTry(lambda usual: not _has_acted(usual), partial(goes_on, words))]
     on_the_card = {name for one in last.card for name in _its_values(one)}
     is_of_others = bool(told.people) and on_the_card.isdisjoint(one.name for one in told.said.known())
     if last.card and told.how is How.UNSAID and not is_of_others:
@@ -105,6 +107,14 @@ def _of_a_colleague(own: OwnRecord, message: Message) -> Reading | None:
     days = {"date": one.start} if one.start == one.end else {"from": one.start, "to": one.end}
     told = {"event": one.event and one.event.value, "reason": one.reason and one.reason.value}
     return reading(Intent.LEAVE, **days, **told, name=whose.name)
+
+
+def _for_somebody_else(told: Fragment, last: Last) -> str:
+    """弄错人了，是时会军, of a leave that he has asked for a colleague: the same with both names."""
+    is_theirs = last.own is not None and last.own.leave is not None and "name" in last.deed.slots
+    if not is_theirs or told.how is not How.INSTEAD or len(told.people) != 1 or told.days:
+        return ""
+    return f"不是{last.deed.slots['name']}，是{told.said.plain(told.people[0])}"
 
 
 def _for_their_leave(told: Fragment, deed: Reading) -> tuple[Reading, ...]:

@@ -10,8 +10,7 @@ from typing import Any
 from bot.language.lists import entry_words
 from bot.language.lists.past_days import PastDays
 from bot.language.lists.pieces import WORD, Piece, in_clauses, in_pieces, other_words
-from bot.language.lists.table import Cell, Column, Gap
-from bot.language.marking.days import Tense
+from bot.language.lists.table import Cell, Column, NoTable, gap
 from bot.language.marking.marks import DAY, EVENT
 from bot.language.marking.said import Said
 from bot.language.marking.times import Length
@@ -26,10 +25,6 @@ _BETWEEN_TWO_OF_A_KIND = phrase("(?:[、+，和跟与及 ]|以及|还有|带着?
 _LIKEWISE = phrase("又|也")
 _OF_A_SESSION = phrase(f"周五|学习日|的{EVENT}|参加|支部")
 _INTRODUCES_HIMSELF = phrase("我是.$")
-
-
-class NoTable(Exception):
-    """The message is more than a list, or might be understood in two ways."""
 
 
 @dataclass(slots=True)
@@ -72,8 +67,8 @@ class _Cells:
         text, at = "".join(one.text for one in own), own[0].clause
         kinds = {one.kind for one in own}
         if entry_words.NOT_THAT_DAY.fullmatch(text):
-            days = (self._said.part(one).glance(Tense.PAST) for one in re.findall(DAY, text))
-            self.told.left_out.update(filter(None, days))
+            for one in re.findall(DAY, text):
+                self.told.left_out.update(self._days.of(one, None, goes_on=True))
             return
         if self._is_a_remark(own, text):
             if entry_words.DENIES_IT.search(self._said.marks.plain(text)):
@@ -214,7 +209,7 @@ class _Cells:
         else:
             self._is_alone = not cells or one.clause not in cells[-1].clauses
             of_each = re.search(entry_words.OF_EACH, between) is not None
-            cells.append(Cell(column, values, _gap(between), of_each, {one.clause}))
+            cells.append(Cell(column, values, gap(between), of_each, {one.clause}))
         self._ended = ends or one.found.end()
 
 
@@ -222,8 +217,3 @@ def _by_their_days(own: Sequence[Piece]) -> Iterator[Sequence[Piece]]:
     """前天堵了三小时今天学了五十分钟: without a pause, a day behind a length begins something else."""
     cuts = [at for at in range(1, len(own)) if own[at].kind == "days" and own[at - 1].kind == "length"]
     return (own[start:end] for start, end in pairwise([0, *cuts, len(own)]))
-
-
-def _gap(between: str) -> Gap:
-    signs = ((Gap.STOP, "。；\n）"), (Gap.COMMA, "，、"), (Gap.SPACE, " "))
-    return next((gap for gap, its in signs if any(one in between for one in its)), Gap.NONE)

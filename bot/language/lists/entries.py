@@ -10,9 +10,9 @@ from datetime import date
 
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.language.lists import entry_words, table
-from bot.language.lists.cells import ME, NoTable, Told, as_cells
+from bot.language.lists.cells import ME, Told, as_cells
 from bot.language.lists.past_days import with_figures_as_days
-from bot.language.lists.table import Cell, Column, Row
+from bot.language.lists.table import Cell, Column, NoTable, Row
 from bot.language.marking.marks import MarkKind
 from bot.language.marking.mood import supposes
 from bot.language.marking.said import Said
@@ -65,7 +65,9 @@ def each_entry(
         return None
     is_a_guess = as_read.asked is not None or as_read.readings[0].intent is not INTENTS[deed]
     is_only_talk = as_read.asked is None and as_read.readings[0].intent is Intent.OTHER
-    is_of_another_day = [str(one.day) for one in entries] != [one.slots.get("date") for one in as_read.readings]
+    is_of_another_day = [str(one.day) for one in entries] != [
+        one.slots.get("date") for one in as_read.readings
+    ]
     if (is_only_talk and told.has_remarks) or ((is_only_talk or len(entries) == 1) and not told.is_plain):
         return None
     if len(entries) == 1 and not is_a_guess and (told.has_remarks or not is_of_another_day):

@@ -11,7 +11,7 @@ from bot.language.phrase import phrase
 LONGEST_STRETCH, LATELY = 7, timedelta(days=100)
 _A_FIGURE = phrase(f"{NUMBER}(?![分个]|[小学]时)")
 _WITH_A_DOT = phrase(r"(1[0-2]|[1-9])\.([1-9])")
-_BEFORE_A_DAY = phrase(f"(?:[、和，]{NUMBER})*[、和，]({DAY})")
+_BEFORE_A_DAY = phrase(f"(?:[、和，]{NUMBER})*[、和，到至~-]({DAY})")
 _NTH = {"头一天": 0, "第一天": 0, "前一天": 0, "第二天": 1, "后一天": 1, "次日": 1, "第三天": 2}
 
 
@@ -65,7 +65,7 @@ class PastDays:
         day = value.on(said.today, Tense.PAST, said.calendar)
         if value.is_bare and self._frame is not None and value.may_lie_in(self._frame):
             there = value.beside(self._within)
-            day = there if there and self._within <= there <= said.today else day
+            day = there if there in self._named or (there and self._within <= there <= said.today) else day
         elif not value.is_bare and day is not None:
             self._frame, self._within = value, day
         is_right = day is not None and value.checked in (None, day.isoweekday()) and not value.holiday

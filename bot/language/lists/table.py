@@ -6,12 +6,20 @@ from enum import Enum, IntEnum
 from typing import Any
 
 
+class NoTable(Exception):
+    """The message is more than a list, or might be understood in two ways."""
+
+
 class Column(Enum):
     DAYS = "days"
     LENGTHS = "lengths"
     PEOPLE = "people"
     TITLES = "titles"
     LEADER = "leader"
+    EVENTS = "events"
+    TIMES = "times"
+    ROOMS = "rooms"
+    TURNOUT = "turnout"
 
 
 class Gap(IntEnum):
@@ -21,6 +29,11 @@ class Gap(IntEnum):
     SPACE = 1
     COMMA = 2
     STOP = 3
+
+
+def gap(between: str) -> Gap:
+    signs = ((Gap.STOP, "。；！\n）"), (Gap.COMMA, "，、"), (Gap.SPACE, " "))
+    return next((found for found, its in signs if any(one in between for one in its)), Gap.NONE)
 
 
 @dataclass(slots=True)

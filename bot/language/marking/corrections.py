@@ -126,7 +126,9 @@ def _said_again(text: str) -> str:
     return ""
 
 
-_I_MEAN = f"{_PAUSE}?(?:{_OH}?(?:我是说|口误|不不|说错了|啊对){_PAUSE}?|{_OH}不(?!是)对?{_PAUSE}?)(?:应该)?是?"
+_I_MEAN = (
+    f"{_PAUSE}?(?:{_OH}?(?:我是说|口误|不不|说错了|啊对){_PAUSE}?|{_OH}不(?!是)对?{_PAUSE}?)(?:应该)?是?"
+)
 _RIGHT_BEHIND_IT = (
     *(phrase(f"{kind}{_I_MEAN}(?={kind})") for kind in (DAY, TIME, LENGTH, NAME, EVENT)),
     *(phrase(f"{kind}，?[啊呃](?={kind}(?![也都还和、]))") for kind in (DAY, TIME)),

@@ -14,6 +14,8 @@ _HOW_MANY = f"(?<![第头后这那])(?P<n>{NUMBER})"
 _ROUGHLY = phrase(f"(?<={LENGTH})(?:左右|上下(?![午班])|多一?点儿?|多{NUMBER}点儿?|出头|不止|的样子)")
 _SO_FAR = phrase(f"[，（ ]{PERIOD}(?:累计|[一总]共|已经?)+(?:自?学了?|有)?{LENGTH}了?）?")
 """本月累计4小时 is not how long this one was."""
+_HOW_MUCH_IN_ALL = phrase(f"(?<={PERIOD})(?:累计|[一总]?共)多少[啦了]?(?=[。？]?$)")
+"""Beside a study it is of hours, and not of points."""
 _SUMS: tuple[tuple[re.Pattern[str], Callable[[float, int, int], float]], ...] = (
     (phrase(f"{_HOW_MANY}(?:[次回遍]，?各|个)(?P<it>{LENGTH})"), lambda n, it, _unit: n * it),
     (phrase(f"(?P<it>{LENGTH})[×xX*](?P<n>{NUMBER})"), lambda n, it, _unit: n * it),
@@ -84,6 +86,7 @@ def with_one_length(said: Said) -> Said:
     if not said.marks.has(MarkKind.LENGTH) or not _IS_SO_LONG.search(said.words):
         return said
     text = _ROUGHLY.sub("", said.text)
+    text = _HOW_MUCH_IN_ALL.sub("我学了多少学时", text) if "自学" in said.words else text
     text = _SO_FAR.sub("", text) if len(re.findall(LENGTH, text)) > 1 else text
     for words, way in _SUMS:
         if (found := words.search(text)) and (minutes := _minutes(said, found, way)):
