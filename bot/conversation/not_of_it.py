@@ -21,6 +21,7 @@ from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain.refusal import Refusal
+from bot.language.cards.only_a_remark import is_only_a_remark
 from bot.language.cards.plain_yes import is_a_soft_yes, is_said_to_anybody, only_acknowledges, says_that_one
 from bot.language.context import replies
 from bot.language.intents import NONE_OF_THESE, SHOWN_FIRST, Intent, Reading, Settles, Understanding
@@ -135,3 +136,11 @@ def waits_in_private(message: Message, work: Work) -> Reply | None:
     if card is None or not card.shown or card.expires_at <= message.at:
         return None
     return Reply(f"群里那句没有办。{waiting.keeps_waiting(card)}", aside="没有办，请在与我的单聊里说。")
+
+
+def is_a_remark_beside_it(message: Message, card: Pending) -> bool:
+    if not card.shown or message.tap is not None:
+        return False
+    return is_only_a_remark(
+        message.reader.marked(message.text, message.sender, message.at), waiting.waits(card)
+    )

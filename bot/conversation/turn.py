@@ -202,6 +202,8 @@ class Dialogue:
             or answer_and_change.answered(message, waits, goes_on, work)
         ):
             return told
+        if waits is not None and not_of_it.is_a_remark_beside_it(message, waits):
+            return Reply(waiting.keeps_waiting(waits))
         if waits is not None and unanswered.is_left(waits, message, alone, work):
             with work.savepoint():
                 return own_matter(message, alone, work)

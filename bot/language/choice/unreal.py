@@ -140,6 +140,8 @@ def is_unreal(said: Said, deed: Intent) -> bool:
         return _finds_no_fault(said)
     if deed in _ONLY_ONE_DAY and _ONLY_ONE_DAY[deed].search(said.words):
         return True
+    if deed is Intent.MOVE_MEETING and moves_no_meeting(said):
+        return True
     if deed not in _ORDERS or said.puts_a_question:
         return False
     (governed, verb), clauses = _ORDERS[deed], _CLAUSE.findall(_GIVEN_UP.sub("", said.text))
@@ -149,6 +151,22 @@ def is_unreal(said: Said, deed: Intent) -> bool:
         else "".join(clauses[:1])
     )
     return len(clauses) == 1 and bool(governed.search(words)) and not verb.search(governed.sub("", words))
+
+
+_MOVES = "(?:[改换挪调][到成在至]|推[到迟]|延[到后]|提前)"
+_OF_SOMETHING_ELSE = phrase(
+    f"(?:[的把个]庭|^庭|庭审|合议|体检|材料|空调|汇报|会见|接孩子|[一二三]庭)(?:我|也|就|已经|的?时间)*{_MOVES}"
+)
+_IS_OVERRULED = phrase(
+    f"^(?:上个?月那次|上[次回]那?个?|幸亏|还好|要是|万一|昨晚做梦)[^。]*{_MOVES}|以为[^，。]*{_MOVES}|(?:我说不行|我没(?:同意|答应)|没采纳|发错[的了]|记岔了)。?$"
+)
+
+
+def moves_no_meeting(said: Said) -> bool:
+    """It is something else that is moved, and nothing more; or he tells of a change that is not to be."""
+    rest = _OF_SOMETHING_ELSE.sub("", said.words)
+    is_all = rest != said.words and not re.search("[改换挪调推延顺]|提前|[晚早]|放|就", rest)
+    return is_all or _IS_OVERRULED.search(said.words) is not None
 
 
 def wants_nothing_done(words: str) -> bool:

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from bot.language.cards.new_values import new_time
+from bot.language.choice.unreal import moves_no_meeting
 from bot.language.intents import Values
 from bot.language.marking.days import Day, Tense
 from bot.language.marking.marks import (
@@ -90,6 +91,8 @@ def may_be_a_change(said: Said, *, is_in_hand: bool = False) -> bool:
     if len(said.words) > LONGEST or len(kinds) > 1 or None in kinds or not says_so:
         return False
     is_in_doubt = supposes(said.words) or held_back(said.words) or TAKES_BACK.search(said.words)
+    if moves_no_meeting(said):
+        return False
     return (
         not is_in_doubt
         and not said.has(_IS_NO_MOVE)

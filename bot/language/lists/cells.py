@@ -40,6 +40,7 @@ class Told:
     totals: set[int] = field(default_factory=set)
     is_plain: bool = True
     has_remarks: bool = False
+    has_other_things: bool = False
 
 
 def as_cells(said: Said, deed: str) -> Told:
@@ -49,11 +50,29 @@ def as_cells(said: Said, deed: str) -> Told:
         raise NoTable
     reader = _Cells(said, deed)
     text = said.text.replace("，", "") if was_dictated(said) else said.text  # its pauses are only guessed
-    for own in in_clauses(in_pieces(entry_words.PIECES, text)):
+    each = in_clauses(in_pieces(entry_words.PIECES, text))
+    ours = _without_other_things(said, each, deed)
+    reader.told.has_other_things = len(ours) < len(each)
+    for own in ours:
         reader.clause(own)
     if not reader.told.cells:
         raise NoTable
     return reader.told
+
+
+def _without_other_things(said: Said, each: Sequence[list[Piece]], deed: str) -> list[list[Piece]]:
+    """周一跑步40分钟，周二50分钟，周三自学半小时: what else has taken time, and the rows that go on with it."""
+    ours, is_other = [], False
+    for own in each:
+        kinds, words = {one.kind for one in own}, said.marks.plain("".join(one.text for one in own))
+        if deed in kinds:
+            is_other = False
+        elif WORD in kinds and {"length", "person"} & kinds:
+            is_other = entry_words.IS_SOMETHING_ELSE.search(words) is not None
+        if not is_other:
+            ours.append(own)
+    named = "".join(one.text for own in ours for one in own)
+    return ours if entry_words.BY_ITS_NAME.search(named) and re.search(DAY, named) else list(each)
 
 
 class _Cells:

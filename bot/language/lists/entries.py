@@ -70,7 +70,8 @@ def each_entry(
     ]
     if (is_only_talk and told.has_remarks) or ((is_only_talk or len(entries) == 1) and not told.is_plain):
         return None
-    if len(entries) == 1 and not is_a_guess and (told.has_remarks or not is_of_another_day):
+    is_misread = told.has_other_things or (is_of_another_day and not told.has_remarks)
+    if len(entries) == 1 and not is_a_guess and not is_misread:
         return None
     is_alone = said.has(entry_words.BY_HIMSELF)
     sentences = [_with_its_topic(one, as_read, len(entries)).sentence(is_alone=is_alone) for one in entries]

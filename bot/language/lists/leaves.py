@@ -12,7 +12,7 @@ from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.lists.pieces import Piece, in_clauses, in_pieces, of_kinds, other_words
 from bot.language.marking import away
-from bot.language.marking.days import Tense
+from bot.language.marking.days import A_WORKING_WEEK, Tense
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PERIOD
 from bot.language.marking.mood import held_back, supposes
 from bot.language.marking.said import Said, reading
@@ -22,7 +22,7 @@ from bot.language.slots.leave_days import FARTHEST
 from bot.language.weighed.not_done import KIN
 from bot.language.weighed.reasons import reason
 
-LONGEST, MOST, A_REASON, A_WORKING_WEEK = 70, 6, 8, 5
+LONGEST, MOST, A_REASON = 70, 6, 8
 _A_TIME = (
     f"从?(?:(?P<first>{DAY})(?:(?:起|开始)?请?[到至~-](?P<last>{DAY})|(?:起|开始)再?(?:请假?)?(?P<length>{LENGTH}))?"
     f"|(?P<week>{PERIOD})整周)(?:的?(?P<event>{EVENT})|的会)?"

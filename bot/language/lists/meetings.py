@@ -106,7 +106,13 @@ def each_meeting(
         meetings = list(_meetings(said, pieces))
     except NoTable:
         return None
-    if not 1 < len({(one.day, one.event) for one in meetings}) == len(meetings) <= MOST:
+    is_a_guess = as_read.asked is not None and all(one.turnout for one in meetings)
+    if (
+        not (0 if is_a_guess else 1)
+        < len({(one.day, one.event) for one in meetings})
+        == len(meetings)
+        <= MOST
+    ):
         return None
     hours = [(one.day, one.time) for one in meetings if not one.turnout]
     if len(set(hours)) < len(hours):
@@ -121,7 +127,11 @@ def each_meeting(
 
 def _may_be_one(said: Said, as_read: Understanding) -> bool:
     events = list(said.values(EVENT))
-    if not events or max(len(events), len(re.findall(DAY, said.text))) < 2 or TURNS.search(said.source):
+    if (
+        not events
+        or (max(len(events), len(re.findall(DAY, said.text))) < 2 and not as_read.asked)
+        or TURNS.search(said.source)
+    ):
         return False
     is_ours = said.first(BRANCH) is None or said.names_own_branch()
     return (

@@ -15,6 +15,7 @@ WEEKDAYS = "一二三四五六日"
 LAST = 0
 """As `Day.day`: the last day of the month (月底)."""
 FARTHEST_COUNTED, FARTHEST_AHEAD = 62, 100
+A_WORKING_WEEK = 5
 NEARLY_A_YEAR = 300
 """A day that comes again only in so many days is the one that has just been, in whatever tense it is spoken of."""
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from datetime import date, timedelta
 
-from bot.language.marking.days import Day, DaySpan, Tense
+from bot.language.marking.days import A_WORKING_WEEK, Day, DaySpan, Tense
 from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TURNS
@@ -14,7 +14,6 @@ from bot.language.slots.leave_days import FARTHEST, JUST_BEGUN, NOT_THAT_LONG, O
 from bot.language.slots.leave_words import asks_leave
 from bot.language.weighed.not_done import KIN, PARTIES
 
-A_WORKING_WEEK = 5
 _OF_ONE_THAT_IS_FILED = phrase(
     "[改撤续延补除]|取消|销假(?![，。]|$)|提前|本来|原[来定]|[同不]?[意批]了|同意|不[用请批]|请[了过]|再请|也请|只请|每|提醒|请假了|[应实]到"
 )

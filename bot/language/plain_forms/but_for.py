@@ -4,12 +4,12 @@ import re
 from collections.abc import Sequence
 from datetime import date, timedelta
 
-from bot.language.marking.days import Tense
+from bot.language.marking.days import A_WORKING_WEEK, Tense
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, PERIOD, MarkKind
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-ONE_DAY, MOST_STUDIES, LONGEST_LEAVE, A_WORKING_WEEK = timedelta(days=1), 6, 62, 5
+ONE_DAY, MOST_STUDIES, LONGEST_LEAVE = timedelta(days=1), 6, 62
 _STRETCH = f"从?(?:(?P<first>{DAY})[到至~-](?P<last>{DAY})|(?P<week>{PERIOD}))"
 _BUT = phrase(
     f"，?(?:除了?|不[含算]|不包括)(?P<before>{DAY})(?:那天)?[以之]?外?，?"

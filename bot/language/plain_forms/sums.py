@@ -7,6 +7,7 @@ from bot.language.marking.marks import DAY, LENGTH, NUMBER, PERIOD, TIME, MarkKi
 from bot.language.marking.said import Said
 from bot.language.marking.times import Length
 from bot.language.phrase import phrase
+from bot.language.slots.lengths import minutes_of
 
 A_DAYS_STUDY, HOUR = 12 * 60, 60
 _IS_SO_LONG = phrase("[学看读补]|志愿|培训")
@@ -50,30 +51,25 @@ def _as_length(said: Said, minutes: int) -> str:
     return said.marks.put(MarkKind.LENGTH, Length(minutes), f"{minutes}分钟")
 
 
-def _minutes_of(said: Said, mark: str) -> int:
-    length = said.marks.value(mark)
-    return 0 if length.days else length.minutes or 0
-
-
 def _of_a_study_alone(said: Said, text: str) -> str:
     """Without what he takes off himself, and without another day's share; a rest that he only mentions changes nothing."""
     if (both := _WITH_ANOTHER_DAY.search(text)) and (
-        rest := max(_minutes_of(said, both["all"]) - _minutes_of(said, both["first"]), 0)
+        rest := max(minutes_of(said, both["all"]) - minutes_of(said, both["first"]), 0)
     ):
         return text.replace(
             both[0], f"{both['first']}{both['of']}，{both['day']}自学{_as_length(said, rest)}"
         )
-    each = [_minutes_of(said, one) for one in re.findall(LENGTH, text)]
+    each = [minutes_of(said, one) for one in re.findall(LENGTH, text)]
     if each[2:] and each[-1] == sum(each[:-1]) and len(_A_DAY_AND_ITS_LENGTH.findall(text)) == len(each) - 1:
         return _IN_ALL.sub("", text)
     if twice := _THERE_AND_BACK.search(text):
-        return text.replace(twice[0], _as_length(said, 2 * _minutes_of(said, twice[1])))
+        return text.replace(twice[0], _as_length(said, 2 * minutes_of(said, twice[1])))
     lengths, off = re.findall(LENGTH, text), _IS_TAKEN_OFF.search(text)
     if off is None:
         return _A_REST.sub("", text) if len(lengths) == 2 and not re.search(TIME, text) else text
     whole, less = (
         said.part(text[: off.start()]).aside().minutes() or 0,
-        _minutes_of(said, off["first"] or off["last"]),
+        minutes_of(said, off["first"] or off["last"]),
     )
     if not 0 < less < whole or len(lengths) > 2 or re.search(DAY, off[0]):
         return text

@@ -4,7 +4,7 @@ import re
 from datetime import date
 
 from bot.language.marking import away
-from bot.language.marking.days import Tense
+from bot.language.marking.days import A_WORKING_WEEK, Tense
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.marking.turns import CLAUSE, TURNS
@@ -30,16 +30,16 @@ _IN_ALL = phrase("[一总]共|合计|加起来|其中|算")
 def in_all(said: Said) -> int | None:
     """The minutes of one day's study where they are not said in one number; else None."""
     if (times := _EACH_TIME.search(said.text)) and not said.has(_OF_SOME):
-        return int(said.marks.value(times["many"])) * _minutes(said, times["length"]) or None
+        return int(said.marks.value(times["many"])) * minutes_of(said, times["length"]) or None
     if len(re.findall(DAY, said.text)) > 1 or said.has(_IN_ALL) or TURNS.search(said.text):
         return None
     if (each := _EACH.search(said.text)) and not said.has(_OF_SOME):
-        return _how_many(said.part(each["all"])) * _minutes(said, each["length"]) or None
+        return _how_many(said.part(each["all"])) * minutes_of(said, each["length"]) or None
     if (pause := _A_BREAK.search(said.text)) and re.search(TIME, said.text):
         if others := re.findall(LENGTH, said.text.replace(pause[0], "")):
-            return _minutes(said, others[-1]) or None  # he has worked it out himself
+            return minutes_of(said, others[-1]) or None  # he has worked it out himself
         whole = said.part(said.text.replace(pause[0], "")).minutes() or 0
-        return max(whole - _minutes(said, pause["length"]), 0) or None
+        return max(whole - minutes_of(said, pause["length"]), 0) or None
     return _added_up(said)
 
 
@@ -69,7 +69,7 @@ def part_by_part(said: Said) -> int | None:
     each_once = len({said.marks.plain(part) for part, _ in parts}) == len(re.findall(LENGTH, said.text)) > 1
     if not each_once or said.has(_NOT_OF_ONE) or TURNS.search(said.text):
         return None
-    return sum(_minutes(said, length) for _, length in parts) or None
+    return sum(minutes_of(said, length) for _, length in parts) or None
 
 
 def _added_up(said: Said) -> int | None:
@@ -77,12 +77,12 @@ def _added_up(said: Said) -> int | None:
     if _ONE_AND_ANOTHER.fullmatch(said.text) or (
         _PART_BY_PART.fullmatch(said.text) and not away.reason(said.words)
     ):
-        return sum(_minutes(said, one) for one in re.findall(LENGTH, said.text)) or None
+        return sum(minutes_of(said, one) for one in re.findall(LENGTH, said.text)) or None
     timed = [one.strip("，。； ") for one in CLAUSE.findall(said.text) if re.search(LENGTH, one)]
     lengths = re.findall(LENGTH, said.text)
     if len(timed) < 2 or len(timed) != len(lengths) or said.has(_OF_SOME) or away.reason("，".join(timed)):
         return None
-    first, *others = (_minutes(said, one) for one in lengths)
+    first, *others = (minutes_of(said, one) for one in lengths)
     is_a_part = _WHAT.search(timed[0]) is not None
     if not is_a_part and others[1:] and first == sum(others):
         return first or None  # the whole, and its parts
@@ -91,13 +91,11 @@ def _added_up(said: Said) -> int | None:
     return total if go_on and total else None
 
 
-def _minutes(said: Said, mark: str) -> int:
+def minutes_of(said: Said, mark: str) -> int:
     length = said.marks.value(mark)
     return 0 if length.days else length.minutes or 0
 
 
-A_WORKING_WEEK = 5
-"""Of a longer stretch it is not known which days were free."""
 _DAY_TO_DAY = phrase(f"{DAY}[-到至]{DAY}")
 _EACH_DAY = phrase(f"每天({LENGTH})")
 
@@ -109,7 +107,7 @@ def on_all_its_days(said: Said) -> int | None:
     days = next((one.days for one in said.values(LENGTH) if one.days and one.days > 1), None)
     if minutes and not days and said.has(_DAY_TO_DAY) and (span := said.aside().span(Tense.PAST)):
         days = (date.fromisoformat(span["to"]) - date.fromisoformat(span["from"])).days + 1
-        days = days if days <= A_WORKING_WEEK else None
+        days = days if days <= A_WORKING_WEEK else None  # else it is not known which days were free
     return (
         minutes * days
         if minutes and days and not re.search("[一总]?共|合计|[算按记][0-9]", said.words)

@@ -1,0 +1,34 @@
+"""下次换张明去; 书记3点半才散庭; 李娜那天还在外地: a name or a day in a remark changes no card [decision 209]."""
+
+from bot.language.intents import Intent, Waiting
+from bot.language.marking.marks import DAY, NAME, PERIOD, TIME
+from bot.language.marking.said import Said
+from bot.language.marking.turns import TURNS
+from bot.language.phrase import phrase
+
+LONGEST = 24
+_OF_WHAT_WAS = frozenset({Intent.LOG_ACTIVITY, Intent.LOG_TALK})
+_OF_A_PLAN = frozenset({Intent.PLAN_MEETING, Intent.MOVE_MEETING})
+_ANOTHER_TIME = phrase(
+    f"^(?:下[次回]|以后|往后)[^，。]*(?:[换改让]|轮到)|说?{PERIOD}(?:也|再)?[要想]去|^(?:下[次回]|以后)[^，。]*再"
+)
+_ONLY_THEN = phrase(f"(?:{NAME}|[我他她])(?:{DAY}|{TIME}|[要得])+才能?[^，。改换挪推开]{{1,4}}。?")
+_OF_SOMETHING_ELSE = phrase(
+    f"我?的?{DAY}?的?(?:体检|庭审?|合议|会见|车票|航班)就?(?:[换改挪推调]|提前)到[^，。]+。?"
+)
+_OF_A_COLLEAGUE = phrase(
+    f"[^，。 ]*(?:让{NAME}[写做发报弄]|{NAME}(?:也?该|(?:那天)?还?在(?:外地|出差|休假)))[^，。 ]*。?"
+)
+
+
+def is_only_a_remark(said: Said, waiting: Waiting) -> bool:
+    kinds = {one.intent for one in waiting.readings}
+    if len(said.words) > LONGEST or waiting.question or TURNS.search(said.source) or said.event():
+        return False
+    if kinds <= _OF_A_PLAN:
+        return bool(_ONLY_THEN.fullmatch(said.text) or _OF_SOMETHING_ELSE.fullmatch(said.text))
+    on_it = str([one.slots for one in waiting.readings])
+    is_of_another = _OF_A_COLLEAGUE.fullmatch(said.text) and not any(
+        one.name in on_it for one in said.known()
+    )
+    return kinds <= _OF_WHAT_WAS and (said.has(_ANOTHER_TIME) or bool(is_of_another))
