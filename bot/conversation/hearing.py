@@ -34,7 +34,6 @@ from bot.language.context.following_up import follow_up, may_be_of_our_list
 from bot.language.context.its_subject import may_lean
 from bot.language.context.made_good import may_tell_of_it
 from bot.language.context.misunderstood import SetStraight, meant
-from bot.language.context.moved_again import may_move_it
 from bot.language.context.other_than_planned import may_be_a_change
 from bot.language.context.readdressing import may_readdress
 from bot.language.context.recalling import may_call_back
@@ -251,7 +250,7 @@ class Listener:
             or (not speaker.offices and may_be_of_his_matter(text))
             or (speaker.roles and follow_up(text) and not _is_of_the_reminders_sent(understanding))
             or (speaker.roles and (may_change_one(text) or may_go_on_scoring(text)))
-            or (speaker.offices and (may_tell_of_dues(text) or may_move_it(text)))
+            or (speaker.offices and may_tell_of_dues(text))
             or may_tell_of_it(text)
             or may_have_an_errand(text)
             or as_a_plain_order(text)

@@ -13,7 +13,7 @@ from bot.conversation import repeating, waiting
 from bot.conversation.for_others import shown_first
 from bot.conversation.handling import together
 from bot.conversation.leave_shifted import with_other_bounds
-from bot.conversation.plan_in_hand import by_what_differs, left_open, moved, moved_in_any_words
+from bot.conversation.plan_in_hand import by_what_differs, left_open, moved_in_any_words, moved_less
 from bot.conversation.read_anew import is_his_own
 from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry, Tried
@@ -242,7 +242,7 @@ def _its_particulars(turn: Utterance) -> Readings:
 _MATTERS: tuple[Callable[[Utterance], Readings], ...] = (
     _dues,
     _made_up,
-    moved,
+    moved_less,
     left_open,
     _scored,
     _its_particulars,

@@ -1,8 +1,7 @@
-"""Loose words that change the planned meeting in hand, or the one that they name [decision 108, 113]."""
+"""Loose words that change the planned meeting in hand, or the one that they name [decision 113, 210]."""
 
 from collections.abc import Callable
 from datetime import date
-from functools import partial
 
 from bot import wording
 from bot.affairs.plans import COMING, agenda
@@ -17,15 +16,11 @@ from bot.language.intents import Intent, Reading, Values
 from bot.language.marking.said import Said, reading
 
 
-def moved(turn: Utterance) -> Readings:
-    """By the rules, which account for every word."""
-    said, card = turn.said, turn.on_the_card(Intent.MOVE_MEETING)
-    if len(card) == 1 and (less := _without_what_stays(said, card[0])):
-        return (less,)
-    if not _may_be_a_move(turn) or not moved_again.may_move_it(said.words):
-        return ()
-    any_reason = not card and all(one.intent is Intent.OTHER for one in turn.plainly)
-    return _changed(turn, _plan_in_hand(turn), partial(moved_again.as_it_is_to_be, any_reason=any_reason))
+def moved_less(turn: Utterance) -> Readings:
+    """地点不变, to a card on which something else still changes."""
+    card = turn.on_the_card(Intent.MOVE_MEETING)
+    less = _without_what_stays(turn.said, card[0]) if len(card) == 1 else None
+    return (less,) if less else ()
 
 
 def moved_in_any_words(turn: Utterance) -> Readings:

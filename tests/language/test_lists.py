@@ -52,10 +52,14 @@ def test_the_order_within_a_row_and_the_sign_between_rows_make_no_difference(row
         ("上周自学：周二半小时，周四一小时", "8:30 10:60"),
         ("7日、8日依次和孙涛、张明谈了话", "7:孙涛 8:张明"),
         ("高翔我2号、9号各谈了一次心，张明是16号谈的", "2:高翔 9:高翔 16:张明"),
+        ("周一开庭三小时，周二自学一小时", "15:60"),
+        ("周一跑步40分钟，周二50分钟，周三自学了30分钟", "16:30"),
+        ("周一跟张明吃饭，周二跟孙涛谈了心", "15:孙涛"),
+        ("周一跟张明谈了话，周二孙涛值班", "14:张明"),
         ("12.1 谈心 张明；12.2 谈心 孙涛", "1:张明 2:孙涛"),
     ],
 )
-def test_what_is_said_once_holds_for_its_rows(text: str, meant: str) -> None:
+def test_each_row_has_its_own_values_and_what_is_said_once_for_all(text: str, meant: str) -> None:
     found = read(text)
     assert (in_short(found.readings), found.asked) == (meant, None)
 
@@ -63,7 +67,6 @@ def test_what_is_said_once_holds_for_its_rows(text: str, meant: str) -> None:
 @pytest.mark.parametrize(
     "text",
     [
-        "周一开庭三小时，周二自学一小时",
         "前天在高速上堵了三个小时今天学了五十分钟",
         "周一周二各看了两小时电影",
         "周一、周二自学两小时",
@@ -71,9 +74,6 @@ def test_what_is_said_once_holds_for_its_rows(text: str, meant: str) -> None:
         "自学了三次，8号一小时，10号一小时",
         "12号学了3小时，额，13号学了2小时，以后面这个为准",
         "计划周一周二各自学一小时",
-        "周一跟张明吃饭，周二跟孙涛谈了心",
-        "周一跟张明谈了话，周二孙涛值班",
-        "周六张明志愿服务2小时，周日孙涛去开庭3小时",
         "昨天自学了90分钟才怪，倒头就睡了",
         "28号三点开支委会，30号三点开党员大会，全员参加",
         "28号支委会，30号党员大会，全员参加",

@@ -188,6 +188,9 @@ def _meetings(said: Said, pieces: Sequence[Piece]) -> Iterator[_Meeting]:
         any(Column.TIMES in row and Column.TURNOUT not in row for row in rows) and Column.TURNOUT in rows[0]
     )
     rows = rows if is_mixed or not rows else table.with_what_holds_for_all(rows)
+    with_a_room = [Column.ROOMS in row for row in rows]
+    if not is_mixed and with_a_room[1:] and with_a_room[-1] and not any(with_a_room[:-1]):
+        raise NoTable  # it may be that of all
     past, last = PastDays(said), None
     for period in (one for one in pieces if one.kind == "period"):
         past.within(period.text)
