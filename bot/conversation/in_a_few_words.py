@@ -22,8 +22,10 @@ from bot.conversation.put_otherwise import as_told
 from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry, Tried
 from bot.domain.case import Stage
+from bot.language.cards.one_row import with_one_row_changed
+from bot.language.cards.row_named import people_of
 from bot.language.context import how_it_went
-from bot.language.intents import PEOPLE, SAID, Intent, Reading
+from bot.language.intents import SAID, Intent, Reading
 from bot.language.lists.fragments import Fragment, How, fragment
 from bot.language.lists.laid_over import VERBS_OF, laid_over, problems_named
 from bot.language.marking.said import reading
@@ -57,8 +59,11 @@ def second_tries(
 ) -> list[SecondTry]:
     if message.tap is not None or message.address.chat or message.quoted:
         return []
-    told = fragment(message.reader.marked(message.text, message.sender, message.at))
-    last = _last(message, waits, work) if told is not None else None
+    marked = partial(message.reader.marked, speaker=message.sender, at=message.at)
+    told, has_rows = fragment(marked(message.text)), waits is not None and len(waits.readings) > 1
+    last = _last(message, waits, work) if told is not None or has_rows else None
+    if last is not None and (rows := with_one_row_changed(marked(message.text), last.card, marked)):
+        return [SecondTry(partial(_has_other_rows, rows), partial(_on_a_card, message, rows, work))]
     if told is None or last is None:
         return []
     if "item" in last.deed.slots:
@@ -67,9 +72,13 @@ def second_tries(
         return [SecondTry(lambda usual: not _has_acted(usual), partial(goes_on, words))]
     on_the_card = {name for one in last.card for name in _its_values(one)}
     is_of_others = bool(told.people) and on_the_card.isdisjoint(one.name for one in told.said.known())
+    is_of_others = is_of_others or (len(last.card) > 1 and bool(told.lengths))
     if last.card and told.how is How.UNSAID and not is_of_others:
         return []  # it changes the card
     new = _for_their_leave(told, last.deed) or laid_over(told, last.deed)
+    days_served = {one.slots.get("date") for one in last.card if one.intent is Intent.LOG_ACTIVITY}
+    if told.how is not How.INSTEAD and any(one.slots.get("date") in days_served for one in new):
+        return []  # of one day there is one service
     if told.how is not How.INSTEAD or last.came_to_nothing:
         return _shown(message, told, last, new, (*last.card, *new), work)
     if len(last.card) == 1:
@@ -192,16 +201,25 @@ def _shown(
             [one for each in last.card for one in _its_values(each)], usual
         )
 
-    def answer() -> Reply:
-        work.pending.drop(str(message.address))
-        each = [shown_first(Reading(one.intent, {SAID: message.text, **one.slots})) for one in card]
-        return together(replace(message, is_pieced=True), each, work)
-
+    answer = partial(_on_a_card, message, card, work)
     return [SecondTry(is_needed, answer, lambda found: not found.wrote and not found.is_poor)] if new else []
 
 
+def _on_a_card(message: Message, card: Sequence[Reading], work: Work) -> Reply:
+    """It takes the place of the one that waits."""
+    work.pending.drop(str(message.address))
+    each = [shown_first(Reading(one.intent, {SAID: message.text, **one.slots})) for one in card]
+    return together(replace(message, is_pieced=True), each, work)
+
+
+def _has_other_rows(rows: Sequence[Reading], usual: Tried) -> bool:
+    is_of_its_kind = {one.intent for one in usual.waits} <= {one.intent for one in rows}
+    is_the_same = is_of_its_kind and [*map(_its_values, usual.waits)] == [*map(_its_values, rows)]
+    return not is_the_same
+
+
 def _people_on(card: Sequence[Reading]) -> list[str]:
-    return [name for one in card for name in one.slots.get(PEOPLE) or one.slots.get("names") or ()]
+    return [name for one in card for name in people_of(one) if one.intent is not Intent.REVOKE]
 
 
 def _does_not_name(values: Sequence[str], usual: Tried) -> bool:
@@ -219,9 +237,4 @@ def _its_values(one: Reading) -> list[str]:
         return [wording.item_number(str(slots["item"]))]
     days = [wording.day(date.fromisoformat(slots[name])) for name in ("date", "from", "to") if name in slots]
     length = [wording.duration(slots["minutes"])] if slots.get("minutes") else []
-    return [
-        *days,
-        *length,
-        *(slots.get(PEOPLE) or slots.get("names") or ()),
-        *filter(None, [slots.get("name")]),
-    ]
+    return [*days, *length, *people_of(one)]

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from datetime import date
 
 from bot.domain.activity import Event
 from bot.domain.people import Branch
@@ -22,6 +23,7 @@ from bot.language.intents import (
     Values,
     Waiting,
 )
+from bot.language.lists.laid_over import is_that_day
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, LENGTH, NUMBER, PART, TIME
 from bot.language.marking.said import Said
@@ -216,9 +218,23 @@ def _meant(said: Said, readings: Sequence[Reading]) -> int:
     event = said.event_code()
     if len({one.intent for one in readings}) > 1 and event is None and "假" in said.text[:4]:
         return next((at for at, one in enumerate(readings) if one.intent is Intent.LEAVE), 0)
+    if event is None and readings[1:] and (at := _on_that_day(said, readings)) is not None:
+        return at
     if event is None and len(readings) > 1 and moves(said):
         return next((at for at, one in enumerate(readings) if one.intent is Intent.PLAN_MEETING), 0)
     return next((at for at, one in enumerate(readings) if event in (None, one.slots.get("event"))), 0)
+
+
+def _on_that_day(said: Said, readings: Sequence[Reading]) -> int | None:
+    """8号学的党章: the only study or service of the only day that is named."""
+    days = list(said.values(DAY))
+    meant = [
+        at
+        for at, one in enumerate(readings)
+        if one.intent in (Intent.LOG_STUDY, Intent.LOG_ACTIVITY) and "date" in one.slots and len(days) == 1
+        if is_that_day(said, days[0], date.fromisoformat(one.slots["date"]))
+    ]
+    return meant[0] if len(meant) == 1 else None
 
 
 def _repeats(said: Said, waiting: Waiting) -> bool:

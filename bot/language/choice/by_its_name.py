@@ -12,15 +12,19 @@ from bot.language.marking.turns import CLAUSE, TAKES_BACK
 from bot.language.phrase import phrase
 from bot.language.weighed.not_done import KIN
 
+_OURS = "(?:《[^》]{2,30}》|党章|党史|条例|准则)"
 _ITS_NAME = {
-    Intent.LOG_STUDY: phrase("自学(?!的?(?:记录|时长|学时|考试))"),
+    Intent.LOG_STUDY: phrase(
+        f"自学(?!的?(?:记录|时长|学时|考试))|{_OURS}[^，。]{{0,4}}[学看读]了|[学看读]了[^，。]{{0,4}}{_OURS}"
+    ),
+    Intent.LEAVE: phrase("^请假申请[：→]|按请假登记|申请请假"),
     Intent.LOG_TALK: phrase(
         "谈(?:[了过的完](?:.次|个)?[心话]|心谈话)|已.{0,5}谈[心话]|谈[心话](?:了|记录：)"
     ),
 }
-_IS_NOT_DONE = phrase("[没未不别要想再]|打算|计划|准备|[建提]议|应该|争取|零")
+_IS_NOT_DONE = phrase("[没未](?!有?[^，。]{0,3}[报登记])|[不别要想再]|打算|计划|准备|[建提]议|应该|争取|零")
 _IS_OF_ANOTHER_MATTER = phrase(
-    f"{KIN}|[撤删改错]|取消|重复|[登记]过|补(?![登录记报])|[别不][用要]?[记登算]|假|提醒|[的够]话[，就]|flag"
+    f"{KIN}|[撤删改错]|取消|重复|[登记]过|补(?![登录记报])|[别不][用要]?[记登算请]|提醒|[的够]话[，就]|flag"
 )
 
 
@@ -35,6 +39,7 @@ def without_its_doubt(said: Said, read: Understanding) -> Understanding:
     if not said.has(_ITS_NAME[deed.intent]) or any(map(_IS_NOT_DONE.search, clauses)):
         return read
     is_in_doubt = said.in_its_mood().asks or supposes(said.words.replace("谈的话", "谈了话"))
+    is_in_doubt = is_in_doubt or (deed.intent is not Intent.LEAVE and "假" in said.words)
     if is_in_doubt or _IS_OF_ANOTHER_MATTER.search(said.source) or TAKES_BACK.search(said.source):
         return read
     return Understanding(read.readings, stands=said.words, turned=True)
@@ -42,6 +47,12 @@ def without_its_doubt(said: Said, read: Understanding) -> Understanding:
 
 def _holds_all(said: Said, deed: Reading) -> bool:
     """The one day, the one length and the people that are named."""
+    if deed.intent is Intent.LEAVE:
+        named = {str(one.on(said.today, Tense.FUTURE, said.calendar)) for one in said.values(DAY)}
+        ends = {deed.slots[name] for name in ("date", "from", "to") if name in deed.slots}
+        return (
+            bool(ends) and named == ends and "name" not in deed.slots and set(said.known()) <= {said.speaker}
+        )
     days = {one.on(said.today, Tense.PAST, said.calendar) for one in said.values(DAY)}
     lengths = [one.minutes for one in said.values(LENGTH)]
     people = {one.person and one.person.name for one in said.values(NAME)} - {said.speaker.name}

@@ -35,6 +35,7 @@ LONGEST, AN_EXCUSE, A_WORD = 36, 10, 2
 _A_VALUE = f"(?:{DAY}|{LENGTH}|{NAME}|{BRANCH}|{ITEM}|{NUMBER})"
 _PIECES = of_kinds(
     pause="[，。；！~… \n]",
+    next_in_the_list=f"^{NUMBER}[）.、](?={NAME}|{DAY})",
     excuse=f"[多少漏][打按写输敲]了?(?:{NUMBER}?个|一个){NUMBER}?[零点]?",
     old=f"(?:不是|没有|并?非)跟?(?P<not_this>{_A_VALUE}|{PERIOD})的?|(?P<wrong>{_A_VALUE})(?:不请了?|(?=的?(?:不对|[写说打记]?错|[改换][成为到])))",
     once=f"(?:{NUMBER}|一)[次回遍条笔趟个位]|(?:{NUMBER}|一)(?=起|块|并|样|下)",
@@ -46,7 +47,7 @@ _PIECES = of_kinds(
     item=ITEM,
     figure=NUMBER,
     title=entry_words.A_TITLE,
-    instead=f"{SLIPS.pattern}|错了?|才[对是]|应该?是?|其实|实际上?|改(?:[成为到期]|过来|一?下)?|不止|没那么[久长多]|换[成为]?|说的是|那天?是|的事",
+    instead=f"{SLIPS.pattern}|错了?|才[对是]|应该?是?|其实|实际上?|改(?:[成为到期]|过来|一?下)?|应为|不止|没那么[久长多]|换[成为]?|说的是|那天?是|的事",
     more="[也又再还]有?|另外?有?|外?加上?|漏了|同[上理样款]|一?样|照这个?|之后|接着|然后|以及|补充|顺便|一?并|这么[长久多]",
     leave=f"的?{EVENT}(?=[也还再都]*请)|的{EVENT}|请(?:个?假|上)?(?![登记帮你您])|假|(?:因为?|要|去)?{away.REASON}",
     made_up="补(?:学完?|完|好|过|(?=了))",
@@ -116,7 +117,7 @@ def fragment(said: Said) -> Fragment | None:
     }:
         return None
     is_instead = not kinds.isdisjoint({"instead", "old", "excuse", "until"})
-    is_more = "more" in kinds and "until" not in kinds
+    is_more = not kinds.isdisjoint({"more", "next_in_the_list"}) and "until" not in kinds
     if (is_instead and is_more) or (unknown and not is_instead) or kinds.isdisjoint(_VALUES):
         return None
 

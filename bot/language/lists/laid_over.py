@@ -98,7 +98,11 @@ def _is_of_it(said: Said, old: str, deed: Reading) -> bool:
         return length.minutes == deed.slots.get("minutes")
     if day is None or "date" not in deed.slots:
         return day is None
-    on = date.fromisoformat(deed.slots["date"])
+    return is_that_day(said, day, date.fromisoformat(deed.slots["date"]))
+
+
+def is_that_day(said: Said, day: Day, on: date) -> bool:
+    """Of a day that is known, its number or its weekday is enough."""
     return on in (
         day.beside(on) if day.is_bare else None,
         *(day.on(said.today, one, said.calendar) for one in Tense),

@@ -23,7 +23,7 @@ from bot.language.plain_forms.one_more_leave import (
     without_the_one_that_stays,
 )
 from bot.language.plain_forms.relations import with_the_one_meant
-from bot.language.plain_forms.rows import each_named_once, with_one_link
+from bot.language.plain_forms.rows import each_named_once, with_one_link, without_their_numbers
 from bot.language.plain_forms.sums import with_one_length
 from bot.language.plain_forms.talk import without_what_it_was_about
 from bot.language.plain_forms.titles import with_its_title_quoted
@@ -69,7 +69,7 @@ def in_plain_forms(said: Said) -> Said:
     said = with_its_half_of_the_day(said)
     if _HAS_WORDS_TO_KEEP.search(said.words):
         return said
-    said = with_one_link(each_named_once(said))
+    said = with_one_link(each_named_once(without_their_numbers(said)))
     may_be_a_finding = said.speaker.roles and said.marks.has(MarkKind.BRANCH) and not said.names_own_branch()
     for way in () if may_be_a_finding else _OF_A_BRANCHS_LIFE:
         said = way(said)

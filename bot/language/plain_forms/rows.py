@@ -2,7 +2,7 @@
 
 import re
 
-from bot.language.marking.marks import DAY, ITEM, NAME
+from bot.language.marking.marks import DAY, ITEM, NAME, NUMBER, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -20,6 +20,16 @@ def each_named_once(said: Said) -> Said:
         return found[2] if full.person in short.people else found[0]
 
     return said.part(_CALLED_TWICE.sub(once, said.text)) if "（" in said.text else said
+
+
+_ITS_NUMBER = phrase(f"(?:^|(?<=[：；。]))({NUMBER})[、）](?={DAY}|{PERIOD})")
+
+
+def without_their_numbers(said: Said) -> Said:
+    """1、周一谈了话；2、周二自学45分钟: they count the rows, and are no days."""
+    numbers = [said.marks.value(one) for one in _ITS_NUMBER.findall(said.text)] if "自学" in said.text else []
+    are_in_order = numbers[1:] and numbers == list(range(1, len(numbers) + 1))
+    return said.part(_ITS_NUMBER.sub("", said.text)) if are_in_order else said
 
 
 def with_one_link(said: Said) -> Said:
