@@ -13,14 +13,16 @@ from bot.affairs import problems
 from bot.chat import Reply
 from bot.conversation import repeating, waiting
 from bot.conversation.asked_along import AnswersAlone
-from bot.conversation.completing import as_said, shown_in_its_place
+from bot.conversation.completing import INSTEAD, as_said, shown_in_its_place
 from bot.conversation.for_others import shown_first
 from bot.conversation.handling import together
 from bot.conversation.last_exchange import FRESH, last_exchange
+from bot.conversation.leave_again import REPLACES
 from bot.conversation.own_record import made_with
 from bot.conversation.put_otherwise import as_told
 from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry, Tried
+from bot.conversation.talk_again import WAS_ON
 from bot.domain.case import Stage
 from bot.language.cards.one_row import with_one_row_changed
 from bot.language.cards.row_named import people_of
@@ -42,6 +44,8 @@ _TERMS_OF_A_STEP = {
     Intent.PLAN_ITEM: ("responsible",),
 }
 """The steps that may be taken for one more problem, and what of them holds for that one too."""
+_WHAT_GIVES_WAY = (INSTEAD, REPLACES, WAS_ON)
+"""The card of a correction stays one, however it is changed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,7 +86,10 @@ def second_tries(
     if told.how is not How.INSTEAD or last.came_to_nothing:
         return _shown(message, told, last, new, (*last.card, *new), work)
     if len(last.card) == 1:
-        return _shown(message, told, last, new, new, work)
+        gives_way = {name: last.deed.slots[name] for name in _WHAT_GIVES_WAY if name in last.deed.slots}
+        return _shown(
+            message, told, last, new, [Reading(one.intent, {**one.slots, **gives_way}) for one in new], work
+        )
     if last.own is None or made_with(last.own, message.sender.account, work)[1:]:
         return []
     return _shown(message, told, last, new, [shown_in_its_place(one, last.own) for one in new], work)
@@ -94,7 +101,8 @@ def _last(message: Message, waits: Pending | None, work: Work) -> Last | None:
         return None
     if waits is not None:
         card = waiting.waits(waits).readings
-        is_in_view = waits.shown and answer[0].card is not None and message.at - waits.asked_at <= FRESH
+        is_shown_last = answer[0].card is not None or waiting.is_named(waits, answer[0])
+        is_in_view = waits.shown and is_shown_last and message.at - waits.asked_at <= FRESH
         kinds = {one.intent for one in card}
         is_of_one_kind = len(kinds) == 1 and kinds <= {*VERBS_OF, *_TERMS_OF_A_STEP}
         return Last(card[-1], card) if is_in_view and is_of_one_kind else None
@@ -215,7 +223,7 @@ def _on_a_card(message: Message, card: Sequence[Reading], work: Work) -> Reply:
 def _has_other_rows(rows: Sequence[Reading], usual: Tried) -> bool:
     is_of_its_kind = {one.intent for one in usual.waits} <= {one.intent for one in rows}
     is_the_same = is_of_its_kind and [*map(_its_values, usual.waits)] == [*map(_its_values, rows)]
-    return not is_the_same
+    return usual.wrote or not is_the_same
 
 
 def _people_on(card: Sequence[Reading]) -> list[str]:

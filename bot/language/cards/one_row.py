@@ -22,6 +22,7 @@ _IS_DROPPED = phrase(
 )
 _IS_RIGHT = phrase("(?:是对的|没错|对的|不[变动])。?")
 _OF_ALL = phrase(f"(?:不对|错了|，)*(?P<each>都|每天|各)?(?:是|改成)*(?P<length>{LENGTH})。?")
+_ITS_TOPIC = phrase("，?(?:[学看读]的是?|内容是)《?([^，。《》0-9半]{2,20})》?。?")
 _ITS_LABEL = phrase("^的?(?:日期|时长|时间)?(?:有误，?|[写记]?错了，?)?")
 
 
@@ -39,6 +40,12 @@ def with_one_row_changed(
         return tuple(card)
     if _IS_DROPPED.fullmatch(rest):
         return (*card[:at], *card[at + 1 :])
+    if (studied := _ITS_TOPIC.fullmatch(rest)) and card[at].intent is Intent.LOG_STUDY:
+        return (
+            *card[:at],
+            Reading(Intent.LOG_STUDY, {**card[at].slots, "topic": studied[1]}),
+            *card[at + 1 :],
+        )
     told = fragment(marked(f"更正，{_ITS_LABEL.sub('', rest)}"))
     now = laid_over(told, card[at]) if told is not None else ()
     return (*card[:at], *now, *card[at + 1 :]) if now else ()

@@ -45,8 +45,8 @@ class Told:
 
 def as_cells(said: Said, deed: str) -> Told:
     """Raises NoTable."""
-    events = {said.marks.plain(one) for one in re.findall(EVENT, said.text)}
-    if events and (events != {"学习"} or deed != "studies" or said.has(_OF_A_SESSION)):
+    is_his_own = deed == "studies" and entry_words.names_no_session(said) and not said.has(_OF_A_SESSION)
+    if said.first(EVENT) is not None and not is_his_own:
         raise NoTable
     reader = _Cells(said, deed)
     text = said.text.replace("，", "") if was_dictated(said) else said.text  # its pauses are only guessed

@@ -64,14 +64,7 @@ def each_entry(
     except NoTable:
         return None
     is_a_guess = as_read.asked is not None or as_read.readings[0].intent is not INTENTS[deed]
-    is_only_talk = as_read.asked is None and as_read.readings[0].intent is Intent.OTHER
-    is_of_another_day = [str(one.day) for one in entries] != [
-        one.slots.get("date") for one in as_read.readings
-    ]
-    if (is_only_talk and told.has_remarks) or ((is_only_talk or len(entries) == 1) and not told.is_plain):
-        return None
-    is_misread = told.has_other_things or (is_of_another_day and not told.has_remarks)
-    if len(entries) == 1 and not is_a_guess and not is_misread:
+    if not _may_overrule(as_read, told, entries, is_a_guess=is_a_guess):
         return None
     is_alone = said.has(entry_words.BY_HIMSELF)
     sentences = [_with_its_topic(one, as_read, len(entries)).sentence(is_alone=is_alone) for one in entries]
@@ -83,6 +76,18 @@ def each_entry(
         return None
     is_as_read = deed != "serves" and not is_a_guess and _his_facts(readings) == _his_facts(as_read.readings)
     return as_read if is_as_read else Understanding(readings, rows=parts)
+
+
+def _may_overrule(as_read: Understanding, told: Told, entries: Sequence[Entry], *, is_a_guess: bool) -> bool:
+    """What was taken for mere talk must have no unknown word at all. A single entry is left to the weights, unless they fail."""
+    if as_read.asked is None and as_read.readings[0].intent is Intent.OTHER:
+        return told.is_plain and not told.has_remarks
+    if len(entries) > 1:
+        return True
+    is_of_another_day = [one.slots.get("date") for one in as_read.readings] != [str(entries[0].day)]
+    return told.is_plain and (
+        is_a_guess or told.has_other_things or (is_of_another_day and not told.has_remarks)
+    )
 
 
 def _his_facts(readings: Sequence[Reading]) -> list[str]:

@@ -1,7 +1,10 @@
 """The words that a list of studies, talks or services is made of, and those that make something else of it."""
 
+import re
+
 from bot.language.lists.pieces import of_kinds
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.said import Said
 from bot.language.marking.turns import TURNS
 from bot.language.phrase import phrase
 from bot.language.weighed.not_done import KIN
@@ -67,3 +70,8 @@ DENIES_IT = phrase(
 )
 """In a clause that has no day."""
 NOT_THAT_DAY = phrase(f"(?:{DAY}[、和]?)+[一-鿿]{{0,8}}没有?(?:来得及|顾上)?(?:学|看|顾上|谈|去)[成上]?")
+
+
+def names_no_session(said: Said) -> bool:
+    """A bare 学习 is a verb as well."""
+    return all(said.marks.plain(one) == "学习" for one in re.findall(EVENT, said.text))

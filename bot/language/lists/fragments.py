@@ -112,9 +112,7 @@ def fragment(said: Said) -> Fragment | None:
     unknown = "".join(one for one in other_words(told) if one not in titles)
     if len(unknown) > A_WORD or _MAY_TURN_IT.search(unknown) or said.in_its_mood().asks:
         return None
-    if _IS_NO_DEED.search(said.source) or {said.marks.plain(one) for one in re.findall(EVENT, said.text)} - {
-        "学习"
-    }:
+    if _IS_NO_DEED.search(said.source) or not entry_words.names_no_session(said):
         return None
     is_instead = not kinds.isdisjoint({"instead", "old", "excuse", "until"})
     is_more = not kinds.isdisjoint({"more", "next_in_the_list"}) and "until" not in kinds

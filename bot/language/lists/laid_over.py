@@ -35,6 +35,7 @@ _KEPT = (
     "alone",
     "reason",
     "topic",
+    "for_public",
 )
 _HAVE_A_LENGTH = (Intent.LOG_STUDY, Intent.LOG_ACTIVITY)
 
@@ -117,7 +118,7 @@ def _what_holds(told: Fragment, deed: Reading) -> Values:
     """What was studied, and why somebody else is away, hold for one more only where that is said."""
     kept = {name: deed.slots[name] for name in _KEPT if name in deed.slots}
     if told.how is not How.INSTEAD:
-        kept.pop("topic", None)
+        kept = {name: value for name, value in kept.items() if name not in ("topic", "for_public")}
         if told.people or (told.whose == "我" and "name" in kept):
             kept.pop("reason", None)
     if told.titles:
