@@ -28,6 +28,7 @@ from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
 from bot.language.slots.nudging import WORDS, owed_in
 from bot.language.slots.those_there import only_says_who_took_part
+from bot.language.text.closing import only_closes
 from bot.language.weighed.free_words import is_weighed
 from bot.language.weighed.reasons import reason
 from bot.language.weighed.sequels import Before, Sequel, sequel
@@ -104,6 +105,8 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
             is_no_errand = is_no_errand or read.readings[0].slots.get("what") in ("by_proxy", "paid")
             is_no_errand = is_no_errand or remarks.asks_no_errand(said)
             return None if is_no_errand else _passed_on(message, read, said, last)
+        case Sequel.CHANGE if only_closes(said.words):
+            return None
         case Sequel.CHANGE:
             return _changed(message, read, said, last, work) if WORDS not in read.readings[0].slots else None
         case Sequel.AGAIN if not said.says(Cue.NO_MORE_REMINDING):

@@ -1,11 +1,12 @@
 """光顾着催别人，差点漏了：15日自学70分钟: a deed that is called by its name, with all that it needs, is not one of several guesses [decision 208]."""
 
 import re
+from collections.abc import Sequence
 
 from bot.language.choice.offering import WHICH
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, LENGTH, NAME
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER
 from bot.language.marking.mood import supposes
 from bot.language.marking.said import Said
 from bot.language.marking.turns import CLAUSE, TAKES_BACK
@@ -31,6 +32,8 @@ _IS_OF_ANOTHER_MATTER = phrase(
 def without_its_doubt(said: Said, read: Understanding) -> Understanding:
     """It is shown before it is written."""
     (deed, *others) = read.readings
+    if read.question == WHICH and _has_attended(said, read.readings):
+        return Understanding(read.readings, stands=said.words, turned=True)
     if read.question != WHICH or others or deed.intent not in _ITS_NAME or not _holds_all(said, deed):
         return read
     clauses = [
@@ -43,6 +46,22 @@ def without_its_doubt(said: Said, read: Understanding) -> Understanding:
     if is_in_doubt or _IS_OF_ANOTHER_MATTER.search(said.source) or TAKES_BACK.search(said.source):
         return read
     return Understanding(read.readings, stands=said.words, turned=True)
+
+
+_ATTENDED = "(?:[都均也]|已经?|按时|全程)*参加了?"
+_THOSE_SESSIONS = f"{DAY}(?:[和、跟]{DAY})*(?:[这那]?{NUMBER}?[次场回])?的?{EVENT}"
+_WAS_THERE = phrase(
+    f"(?:报告领导，)?(?:(?:我|本人){_ATTENDED}{_THOSE_SESSIONS}|{_THOSE_SESSIONS}，?(?:我|本人){_ATTENDED})(?:，特此说明)?。?"
+)
+
+
+def _has_attended(said: Said, readings: Sequence[Reading]) -> bool:
+    """4号和11号的学习我都参加了"""
+    if not _WAS_THERE.fullmatch(said.text) or not re.search("[了已]", said.text):
+        return False
+    days = [one.on(said.today, Tense.PAST, said.calendar) for one in said.values(DAY)]
+    have_been = all(one and one < said.today and said.calendar.is_study_friday(one) for one in days)
+    return have_been and list(readings) == [Reading(Intent.LOG_STUDY, {"date": str(one)}) for one in days]
 
 
 def _holds_all(said: Said, deed: Reading) -> bool:

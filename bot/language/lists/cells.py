@@ -9,8 +9,8 @@ from typing import Any
 
 from bot.language.lists import entry_words
 from bot.language.lists.past_days import PastDays
-from bot.language.lists.pieces import WORD, Piece, in_clauses, in_pieces, other_words
-from bot.language.lists.table import Cell, Column, NoTable, gap
+from bot.language.lists.pieces import WORD, MessagePiece, in_clauses, in_pieces, other_words
+from bot.language.lists.table import Cell, Heading, NoTable, gap
 from bot.language.marking.marks import DAY, EVENT
 from bot.language.marking.said import Said
 from bot.language.marking.times import Length
@@ -28,7 +28,7 @@ _INTRODUCES_HIMSELF = phrase("我是.$")
 
 
 @dataclass(slots=True)
-class Told:
+class Tabulated:
     """`of_each`, `in_turn`, `likewise`: the clauses with 各, 分别, 也. `is_plain`: no word beside a value is unknown."""
 
     cells: list[Cell] = field(default_factory=list)
@@ -43,12 +43,12 @@ class Told:
     has_other_things: bool = False
 
 
-def as_cells(said: Said, deed: str) -> Told:
+def as_cells(said: Said, deed: str) -> Tabulated:
     """Raises NoTable."""
     is_his_own = deed == "studies" and entry_words.names_no_session(said) and not said.has(_OF_A_SESSION)
     if said.first(EVENT) is not None and not is_his_own:
         raise NoTable
-    reader = _Cells(said, deed)
+    reader = _CellReader(said, deed)
     text = said.text.replace("，", "") if was_dictated(said) else said.text  # its pauses are only guessed
     each = in_clauses(in_pieces(entry_words.PIECES, text))
     ours = _without_other_things(said, each, deed)
@@ -60,7 +60,9 @@ def as_cells(said: Said, deed: str) -> Told:
     return reader.told
 
 
-def _without_other_things(said: Said, each: Sequence[list[Piece]], deed: str) -> list[list[Piece]]:
+def _without_other_things(
+    said: Said, each: Sequence[list[MessagePiece]], deed: str
+) -> list[list[MessagePiece]]:
     """周一跑步40分钟，周二50分钟，周三自学半小时: what else has taken time, and the rows that go on with it."""
     ours, is_other = [], False
     for own in each:
@@ -75,14 +77,14 @@ def _without_other_things(said: Said, each: Sequence[list[Piece]], deed: str) ->
     return ours if entry_words.BY_ITS_NAME.search(named) and re.search(DAY, named) else list(each)
 
 
-class _Cells:
+class _CellReader:
     def __init__(self, said: Said, deed: str) -> None:
-        self.told, self._said, self._deed = Told(), said, deed
+        self.told, self._said, self._deed = Tabulated(), said, deed
         self._days = PastDays(said)
         self._ended = 0  # where the last value did
         self._is_alone = False  # it is the only kind of value in its clause so far
 
-    def clause(self, own: Sequence[Piece]) -> None:
+    def clause(self, own: Sequence[MessagePiece]) -> None:
         text, at = "".join(one.text for one in own), own[0].clause
         kinds = {one.kind for one in own}
         if entry_words.NOT_THAT_DAY.fullmatch(text):
@@ -113,7 +115,7 @@ class _Cells:
                 for one in run:
                     self._piece(one, own)
 
-    def _is_a_remark(self, own: Sequence[Piece], text: str) -> bool:
+    def _is_a_remark(self, own: Sequence[MessagePiece], text: str) -> bool:
         """Nothing in it is a value of the table."""
         if _INTRODUCES_HIMSELF.match(text):
             return self._said.part(text).known() == [self._said.speaker]
@@ -124,11 +126,11 @@ class _Cells:
         names_him = self._deed == "serves" and text.startswith(ME) and len(text) <= len("我自己")
         return not has_values and not names_him and not self._titles(own)
 
-    def _titles(self, own: Sequence[Piece]) -> list[str]:
+    def _titles(self, own: Sequence[MessagePiece]) -> list[str]:
         words = other_words(own) if self._deed == "studies" else ()
         return [one for one in words if entry_words.IS_A_TITLE.fullmatch(one)]
 
-    def _check(self, own: Sequence[Piece]) -> None:
+    def _check(self, own: Sequence[MessagePiece]) -> None:
         """周一开庭三小时, 看了两小时电影: a row has words of its own only beside the deed, and behind it only where that is named."""
         titles = self._titles(own)
         words = [one for one in other_words(own) if one not in titles]
@@ -144,19 +146,19 @@ class _Cells:
             raise NoTable
         self.told.is_plain &= not words
 
-    def _words(self, run: Sequence[Piece]) -> None:
+    def _words(self, run: Sequence[MessagePiece]) -> None:
         if title := "".join(self._titles(run)):
-            self._add(Column.TITLES, [title], run[0], ends=run[-1].found.end())
+            self._add(Heading.TITLES, [title], run[0], ends=run[-1].found.end())
 
-    def _piece(self, one: Piece, own: Sequence[Piece]) -> None:
+    def _piece(self, one: MessagePiece, own: Sequence[MessagePiece]) -> None:
         said, told = self._said, self.told
         match one.kind:
             case "days":
-                goes_on = self._goes_on(Column.DAYS, one)
+                goes_on = self._goes_on(Heading.DAYS, one)
                 days = self._days.of(one.found["first"], one.found["last"], goes_on=goes_on)
-                self._add(Column.DAYS, days, one)
+                self._add(Heading.DAYS, days, one)
             case "nth":
-                self._add(Column.DAYS, self._days.by_its_place(said.marks.plain(one.text)), one, apart=True)
+                self._add(Heading.DAYS, self._days.by_its_place(said.marks.plain(one.text)), one, apart=True)
             case "period":
                 self._days.within(one.text)
             case "length":
@@ -166,7 +168,7 @@ class _Cells:
             case "count":
                 told.counts.add(said.marks.value(one.found["many"]))
             case "title":
-                self._add(Column.TITLES, [said.marks.plain(one.text)[1:-1]] * (self._deed == "studies"), one)
+                self._add(Heading.TITLES, [said.marks.plain(one.text)[1:-1]] * (self._deed == "studies"), one)
             case "leader" | "person" | "me":
                 self._person(one, own)
             case _:
@@ -178,16 +180,18 @@ class _Cells:
         is_rough = isinstance(value, Length) and (value.days or value.roughly)
         return 0 if is_rough else value.minutes or 0
 
-    def _length(self, one: Piece) -> None:
+    def _length(self, one: MessagePiece) -> None:
         minutes, value = self._minutes(one.text), self._said.marks.value(one.text)
         if isinstance(value, Length) and value.days == 1:
             self.told.of_each.add(one.clause)  # 一天一小时
         elif isinstance(value, Length) and value.days:
             self.told.counts.add(value.days)
         else:
-            self._add(Column.LENGTHS, [minutes] * (self._deed != "talks" and 0 < minutes <= A_DAYS_WORK), one)
+            self._add(
+                Heading.LENGTHS, [minutes] * (self._deed != "talks" and 0 < minutes <= A_DAYS_WORK), one
+            )
 
-    def _person(self, one: Piece, own: Sequence[Piece]) -> None:
+    def _person(self, one: MessagePiece, own: Sequence[MessagePiece]) -> None:
         is_he = one.kind == "me" or one.text == ME
         person = self._said.speaker if is_he else self._said.marks.value(one.text).person
         if person is None or (self._deed == "studies" and person != self._said.speaker):
@@ -196,19 +200,19 @@ class _Cells:
         before = own[: own.index(one)]
         is_talked_to = bool(before) and before[-1].kind in ("link", "talks")
         if self._deed == "talks" and one.kind == "leader" and not is_talked_to and person.offices:
-            self._add(Column.LEADER, [name], one, apart=True)
+            self._add(Heading.LEADER, [name], one, apart=True)
         elif self._deed == "talks" and one.kind == "leader" and not is_talked_to:
             is_in_a_row = one.found.string[one.found.end()] == "和" and not self._leaders()
-            self._add(Column.PEOPLE, [name] * is_in_a_row, one)
+            self._add(Heading.PEOPLE, [name] * is_in_a_row, one)
         elif self._deed == "serves" or name != ME:
-            self._add(Column.PEOPLE, [name], one)
+            self._add(Heading.PEOPLE, [name], one)
         elif self._deed == "talks" and self._leaders() - {ME}:
             raise NoTable  # 赵磊和张明…，都是我谈的
 
     def _leaders(self) -> set[str]:
-        return {one.values[0] for one in self.told.cells if one.column is Column.LEADER}
+        return {one.values[0] for one in self.told.cells if one.column is Heading.LEADER}
 
-    def _goes_on(self, column: Column, one: Piece) -> bool:
+    def _goes_on(self, column: Heading, one: MessagePiece) -> bool:
         """Beside the last of its kind. Over a pause only where nothing else was said with that."""
         between = one.found.string[self._ended : one.found.start()]
         last = self.told.cells[-1] if self.told.cells else None
@@ -217,7 +221,7 @@ class _Cells:
         return one.clause in last.clauses or self._is_alone
 
     def _add(
-        self, column: Column, values: list[Any], one: Piece, *, apart: bool = False, ends: int = 0
+        self, column: Heading, values: list[Any], one: MessagePiece, *, apart: bool = False, ends: int = 0
     ) -> None:
         if not values:
             raise NoTable
@@ -232,7 +236,7 @@ class _Cells:
         self._ended = ends or one.found.end()
 
 
-def _by_their_days(own: Sequence[Piece]) -> Iterator[Sequence[Piece]]:
+def _by_their_days(own: Sequence[MessagePiece]) -> Iterator[Sequence[MessagePiece]]:
     """前天堵了三小时今天学了五十分钟: without a pause, a day behind a length begins something else."""
     cuts = [at for at in range(1, len(own)) if own[at].kind == "days" and own[at - 1].kind == "length"]
     return (own[start:end] for start, end in pairwise([0, *cuts, len(own)]))

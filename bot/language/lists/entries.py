@@ -10,9 +10,9 @@ from datetime import date
 
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.language.lists import entry_words, table
-from bot.language.lists.cells import ME, Told, as_cells
+from bot.language.lists.cells import ME, Tabulated, as_cells
 from bot.language.lists.past_days import with_figures_as_days
-from bot.language.lists.table import Cell, Column, NoTable, Row
+from bot.language.lists.table import Cell, Heading, NoTable, Row
 from bot.language.marking.marks import MarkKind
 from bot.language.marking.mood import supposes
 from bot.language.marking.said import Said
@@ -21,9 +21,9 @@ from bot.language.phrase import phrase
 LONGEST, MOST = 160, 10
 INTENTS = {"studies": Intent.LOG_STUDY, "talks": Intent.LOG_TALK, "serves": Intent.LOG_ACTIVITY}
 _NEEDED = {
-    "studies": (Column.DAYS, Column.LENGTHS),
-    "talks": (Column.DAYS, Column.PEOPLE),
-    "serves": (Column.DAYS, Column.LENGTHS),
+    "studies": (Heading.DAYS, Heading.LENGTHS),
+    "talks": (Heading.DAYS, Heading.PEOPLE),
+    "serves": (Heading.DAYS, Heading.LENGTHS),
 }
 _TAKEN_FOR = frozenset({Intent.OTHER, Intent.MAKE_UP, Intent.LOG_STUDY, Intent.CHECK_IN})
 """What the weights make of a list whose rows have no verb."""
@@ -31,7 +31,7 @@ _MAY_BE = phrase("[学看读谈]|志愿|义工")
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class ListedDeed:
     """One study, talk or service. A talk without a `leader` is the speaker's."""
 
     intent: Intent
@@ -78,7 +78,9 @@ def each_entry(
     return as_read if is_as_read else Understanding(readings, rows=parts)
 
 
-def _may_overrule(as_read: Understanding, told: Told, entries: Sequence[Entry], *, is_a_guess: bool) -> bool:
+def _may_overrule(
+    as_read: Understanding, told: Tabulated, entries: Sequence[ListedDeed], *, is_a_guess: bool
+) -> bool:
     """What was taken for mere talk must have no unknown word at all. A single entry is left to the weights, unless they fail."""
     if as_read.asked is None and as_read.readings[0].intent is Intent.OTHER:
         return told.is_plain and not told.has_remarks
@@ -116,11 +118,11 @@ def _its_deed(said: Said, as_read: Understanding) -> str | None:
     return named[0]
 
 
-def _entries(told: Told, intent: Intent, needed: Sequence[Column]) -> Iterator[Entry]:
+def _entries(told: Tabulated, intent: Intent, needed: Sequence[Heading]) -> Iterator[ListedDeed]:
     rows = table.with_what_holds_for_all(table.with_their_heads(table.rows(told.cells)))
     leader, before = ME, None
     for row in table.without_summaries(rows, needed):
-        leader = row[Column.LEADER].values[0] if Column.LEADER in row else leader
+        leader = row[Heading.LEADER].values[0] if Heading.LEADER in row else leader
         row = {**_likewise(row, before, needed, told), **row}
         if any(column not in row for column in needed):
             raise NoTable
@@ -128,20 +130,20 @@ def _entries(told: Told, intent: Intent, needed: Sequence[Column]) -> Iterator[E
         before = row
 
 
-def _likewise(row: Row, before: Row | None, needed: Sequence[Column], told: Told) -> Row:
+def _likewise(row: Row, before: Row | None, needed: Sequence[Heading], told: Tabulated) -> Row:
     """…，昨天又谈了一次; …，周三也是"""
-    days = row.get(Column.DAYS)
+    days = row.get(Heading.DAYS)
     if before is None or days is None or told.likewise.isdisjoint(days.clauses):
         return {}
     return {column: before[column] for column in needed}
 
 
-def _of_a_row(row: Row, intent: Intent, told: Told) -> Iterator[Entry]:
-    days = [one for one in row[Column.DAYS].values if one not in told.left_out]
+def _of_a_row(row: Row, intent: Intent, told: Tabulated) -> Iterator[ListedDeed]:
+    days = [one for one in row[Heading.DAYS].values if one not in told.left_out]
     in_turn = any(not told.in_turn.isdisjoint(cell.clauses) for cell in row.values())
     of_each = in_turn or any(not told.of_each.isdisjoint(cell.clauses) for cell in row.values())
     lengths, people, titles = (
-        row.get(one, Cell(one, [])).values for one in (Column.LENGTHS, Column.PEOPLE, Column.TITLES)
+        row.get(one, Cell(one, [])).values for one in (Heading.LENGTHS, Heading.PEOPLE, Heading.TITLES)
     )
     if len(lengths) > 1 and len(lengths) != len(days):
         raise NoTable
@@ -149,7 +151,7 @@ def _of_a_row(row: Row, intent: Intent, told: Told) -> Iterator[Entry]:
         raise NoTable  # it may be of all the days together
     for at, day in enumerate(days):
         are_paired = in_turn and len(days) > 1 and not lengths[1:]
-        yield Entry(
+        yield ListedDeed(
             intent,
             day,
             minutes=lengths[at % len(lengths)] if lengths else 0,
@@ -158,7 +160,7 @@ def _of_a_row(row: Row, intent: Intent, told: Told) -> Iterator[Entry]:
         )
 
 
-def _checked(entries: list[Entry], told: Told) -> list[Entry]:
+def _checked(entries: list[ListedDeed], told: Tabulated) -> list[ListedDeed]:
     """Against what he has counted himself. Talks of one day are one entry; two lengths of one day are no list."""
     sizes = {len(entries), len({one.day for one in entries}), *(len(one.values) for one in told.cells)}
     sizes |= {1, sum(len(one.people) for one in entries)}
@@ -170,14 +172,14 @@ def _checked(entries: list[Entry], told: Told) -> list[Entry]:
         raise NoTable
     if entries[0].intent is not Intent.LOG_TALK:
         return entries
-    talks: dict[tuple[date, str], Entry] = {}
+    talks: dict[tuple[date, str], ListedDeed] = {}
     for one in entries:
         first = talks.setdefault((one.day, one.leader), replace(one, people=()))
         talks[one.day, one.leader] = replace(first, people=first.people + one.people)
     return list(talks.values())
 
 
-def _with_its_topic(entry: Entry, as_read: Understanding, many: int) -> Entry:
+def _with_its_topic(entry: ListedDeed, as_read: Understanding, many: int) -> ListedDeed:
     """What it was about may be in words that no table holds. They count where the rows were told apart before."""
     if entry.topic or len(as_read.readings) != many:
         return entry

@@ -12,7 +12,7 @@ from enum import Enum
 
 from bot.language.lists import entry_words
 from bot.language.lists.past_days import with_figures_as_days
-from bot.language.lists.pieces import WORD, Piece, in_clauses, in_pieces, of_kinds, other_words
+from bot.language.lists.pieces import WORD, MessagePiece, in_clauses, in_pieces, of_kinds, other_words
 from bot.language.marking import away
 from bot.language.marking.marks import (
     ANY_MARK,
@@ -145,17 +145,17 @@ def fragment(said: Said) -> Fragment | None:
     )
 
 
-def _asks_leave_with_its_reason(asked: Sequence[Piece], *others: Sequence[Piece]) -> bool:
+def _asks_leave_with_its_reason(asked: Sequence[MessagePiece], *others: Sequence[MessagePiece]) -> bool:
     """我也请一个，要接待当事人"""
     words = "".join(one.text for own in others for one in own)
     is_a_reason = len(words) <= AN_EXCUSE and _IS_A_REASON.fullmatch(words) is not None
     return is_a_reason and {"leave", "more"} <= {one.kind for one in asked}
 
 
-def _as_an_excuse(own: Sequence[Piece]) -> Sequence[Piece]:
+def _as_an_excuse(own: Sequence[MessagePiece]) -> Sequence[MessagePiece]:
     """语音识别错了: how it came about may be told in any words, where they hold no value."""
     words = "".join(one.text for one in own)
     if all(one.kind != WORD for one in own) or len(words) > AN_EXCUSE or ANY_MARK.search(words):
         return own
     kind = "more" if _HAS_FORGOTTEN.search(words) else "excuse" if _OWNS_TO_A_SLIP.search(words) else ""
-    return [Piece(kind, own[0].found, own[0].clause)] if kind else own
+    return [MessagePiece(kind, own[0].found, own[0].clause)] if kind else own

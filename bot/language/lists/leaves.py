@@ -10,7 +10,7 @@ from itertools import groupby, pairwise
 
 from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading, Understanding
-from bot.language.lists.pieces import Piece, in_clauses, in_pieces, of_kinds, other_words
+from bot.language.lists.pieces import MessagePiece, in_clauses, in_pieces, of_kinds, other_words
 from bot.language.marking import away
 from bot.language.marking.days import A_WORKING_WEEK, Tense
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PERIOD
@@ -68,14 +68,14 @@ def each_time(said: Said, as_read: Understanding) -> Understanding | None:
     return Understanding(readings, stands=said.words, turned=True)
 
 
-def _letters(piece: Piece) -> str:
+def _letters(piece: MessagePiece) -> str:
     """t for a time, a for the asking, which may stand within one, w for any other word."""
     if piece.kind == "time":
         return "ta" if "请" in piece.found[0] else "t"
     return {"asks": "a", "word": "w"}.get(piece.kind, "-")
 
 
-def _is_a_list(said: Said, pieces: Sequence[Piece]) -> bool:
+def _is_a_list(said: Said, pieces: Sequence[MessagePiece]) -> bool:
     """Leave is asked for each time: in its own clause, as one of a row, or for all of them at once."""
     if any(len(one) > A_REASON or _IS_NO_REASON.search(one) for one in other_words(pieces)):
         return False
@@ -84,7 +84,7 @@ def _is_a_list(said: Said, pieces: Sequence[Piece]) -> bool:
     is_headed = any("a" in one and "t" not in one for one in kinds)
     counts_them = [one.days for one in said.values(LENGTH)] == ["".join(kinds).count("t")]
 
-    def is_asked_for(own: Sequence[Piece], kind: str) -> bool:
+    def is_asked_for(own: Sequence[MessagePiece], kind: str) -> bool:
         if re.search("t[^t]*w[^t]*t", kind) or (
             kind.strip("w") and re.search(KIN, "".join(other_words(own)))
         ):
@@ -98,7 +98,7 @@ def _is_a_list(said: Said, pieces: Sequence[Piece]) -> bool:
     return "a" in "".join(kinds) and all(map(is_asked_for, clauses, kinds))
 
 
-def _whose(said: Said, pieces: Sequence[Piece]) -> list[list[str | None]]:
+def _whose(said: Said, pieces: Sequence[MessagePiece]) -> list[list[str | None]]:
     """Of each time: those named before it, or all through those named behind it. Nothing where that is not clear."""
     told = [one for one in pieces if one.kind in ("time", "who", "word")]
     if any(
@@ -122,7 +122,7 @@ def _whose(said: Said, pieces: Sequence[Piece]) -> list[list[str | None]]:
     return [names for row, names in zip(rows, people, strict=True) for _ in row]
 
 
-def _name(said: Said, who: Piece) -> str | None:
+def _name(said: Said, who: MessagePiece) -> str | None:
     """None for the speaker; empty where it is not known who."""
     if not re.fullmatch(NAME, who.found[0]):
         return None
@@ -162,7 +162,7 @@ def _lie_apart(each: Sequence[tuple[str | None, Ends]]) -> bool:
 
 
 def _leave(
-    said: Said, pieces: Sequence[Piece], time: Piece, ends: tuple[date, date], name: str | None
+    said: Said, pieces: Sequence[MessagePiece], time: MessagePiece, ends: tuple[date, date], name: str | None
 ) -> Reading:
     """The reason is its own, or the one that is told without a time."""
     timed = {one.clause for one in pieces if one.kind == "time"}

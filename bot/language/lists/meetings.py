@@ -13,8 +13,8 @@ from bot.domain.activity import EVENT_NAMES, Event
 from bot.language.intents import Intent, PartSaid, Understanding
 from bot.language.lists import table
 from bot.language.lists.past_days import PastDays, with_figures_as_days
-from bot.language.lists.pieces import WORD, Piece, in_pieces, of_kinds
-from bot.language.lists.table import Cell, Column, NoTable, Row, gap
+from bot.language.lists.pieces import WORD, MessagePiece, in_pieces, of_kinds
+from bot.language.lists.table import Cell, Heading, NoTable, Row, gap
 from bot.language.marking import away
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
@@ -53,8 +53,8 @@ _PIECES = of_kinds(
     "|日期|时间|地点|类型|出勤|会议?|[开上的是于在也再又还有放把了：请]",
 )
 _COLUMNS = {
-    "days": Column.DAYS, "nth": Column.DAYS, "events": Column.EVENTS, "times": Column.TIMES, "rooms": Column.ROOMS,
-    "some": Column.TURNOUT, "rest": Column.TURNOUT, "all": Column.TURNOUT,
+    "days": Heading.DAYS, "nth": Heading.DAYS, "events": Heading.EVENTS, "times": Heading.TIMES, "rooms": Heading.ROOMS,
+    "some": Heading.TURNOUT, "rest": Heading.TURNOUT, "all": Heading.TURNOUT,
 }  # fmt: skip
 _DAYS_LATER = {"第二天": 1, "次日": 1, "后一天": 1, "前一天": -1}
 _LINKS = phrase("[、和及与，]?|以及")
@@ -72,7 +72,7 @@ _TAKEN_FOR = frozenset(
 
 
 @dataclass(frozen=True, slots=True)
-class _Meeting:
+class _ListedMeeting:
     day: date
     event: Event
     time: str
@@ -141,7 +141,7 @@ def _may_be_one(said: Said, as_read: Understanding) -> bool:
     )
 
 
-def _cells(pieces: Sequence[Piece]) -> list[Cell]:
+def _cells(pieces: Sequence[MessagePiece]) -> list[Cell]:
     """The pieces themselves are the values. All that is told of who came, in a row, is one cell."""
     cells: list[Cell] = []
     ended = 0
@@ -150,7 +150,7 @@ def _cells(pieces: Sequence[Piece]) -> list[Cell]:
         last = cells[-1] if cells and cells[-1].column is column else None
         is_alone = last is not None and all(last.clauses.isdisjoint(other.clauses) for other in cells[:-1])
         is_beside = _LINKS.fullmatch(between) is not None and (between != "，" or is_alone)
-        if last is not None and (column is Column.TURNOUT or is_beside):
+        if last is not None and (column is Heading.TURNOUT or is_beside):
             last.values.append(one)
             last.clauses.add(one.clause)
         else:
@@ -160,14 +160,14 @@ def _cells(pieces: Sequence[Piece]) -> list[Cell]:
     return cells
 
 
-def _rows(said: Said, pieces: Sequence[Piece]) -> list[Row]:
+def _rows(said: Said, pieces: Sequence[MessagePiece]) -> list[Row]:
     """A row without a day tells more of the meeting that it names."""
     each: list[Row] = []
     for row in table.rows(_cells(pieces)):
-        if not each and row.keys() == {Column.EVENTS} and row[Column.EVENTS].values[1:]:
+        if not each and row.keys() == {Heading.EVENTS} and row[Heading.EVENTS].values[1:]:
             continue  # 要开党员大会和党课，…: each comes again
-        named = [one for one in each if Column.EVENTS in row and _kinds(said, one) == _kinds(said, row)]
-        if Column.DAYS not in row and len(named) == 1 and named[0].keys() & row.keys() == {Column.EVENTS}:
+        named = [one for one in each if Heading.EVENTS in row and _kinds(said, one) == _kinds(said, row)]
+        if Heading.DAYS not in row and len(named) == 1 and named[0].keys() & row.keys() == {Heading.EVENTS}:
             named[0].update(row)
         else:
             each.append(row)
@@ -175,20 +175,21 @@ def _rows(said: Said, pieces: Sequence[Piece]) -> list[Row]:
 
 
 def _kinds(said: Said, row: Row) -> list[Event]:
-    return [said.marks.value(one.text).event for one in _of(row, Column.EVENTS)]
+    return [said.marks.value(one.text).event for one in _of(row, Heading.EVENTS)]
 
 
-def _of(row: Row, column: Column) -> list[Piece]:
+def _of(row: Row, column: Heading) -> list[MessagePiece]:
     return row[column].values if column in row else []
 
 
-def _meetings(said: Said, pieces: Sequence[Piece]) -> Iterator[_Meeting]:
+def _meetings(said: Said, pieces: Sequence[MessagePiece]) -> Iterator[_ListedMeeting]:
     rows = _rows(said, pieces)
     is_mixed = (
-        any(Column.TIMES in row and Column.TURNOUT not in row for row in rows) and Column.TURNOUT in rows[0]
+        any(Heading.TIMES in row and Heading.TURNOUT not in row for row in rows)
+        and Heading.TURNOUT in rows[0]
     )
     rows = rows if is_mixed or not rows else table.with_what_holds_for_all(rows)
-    with_a_room = [Column.ROOMS in row for row in rows]
+    with_a_room = [Heading.ROOMS in row for row in rows]
     if not is_mixed and with_a_room[1:] and with_a_room[-1] and not any(with_a_room[:-1]):
         raise NoTable  # it may be that of all
     past, last = PastDays(said), None
@@ -196,29 +197,31 @@ def _meetings(said: Said, pieces: Sequence[Piece]) -> Iterator[_Meeting]:
         past.within(period.text)
     the_rest = next((one.text for one in pieces if one.kind == "rest"), "")
     for row in rows:
-        turnout = _turnout(said, _of(row, Column.TURNOUT), the_rest)
+        turnout = _turnout(said, _of(row, Heading.TURNOUT), the_rest)
         _check(row, pieces, is_held=bool(turnout))
-        days, events = _of(row, Column.DAYS), _of(row, Column.EVENTS)
+        days, events = _of(row, Heading.DAYS), _of(row, Heading.EVENTS)
         for at in range(max(len(days), len(events))):
             day = _day(said, days[at % len(days)], last, past if turnout else None)
             is_long_ago = turnout and day.month != said.today.month and _is_bare(said, days[at % len(days)])
             if is_long_ago and not any(one.kind == "was_held" for one in pieces):
                 raise NoTable  # it may be the one to come
-            time = "".join(said.marks.plain(one.text) for one in _of(row, Column.TIMES))
+            time = "".join(said.marks.plain(one.text) for one in _of(row, Heading.TIMES))
             time = last.time if last and time == "同一时间" else time
-            room = "".join(said.marks.plain(one.text) for one in _of(row, Column.ROOMS))
-            last = _Meeting(day, said.marks.value(events[at % len(events)].text).event, time, room, turnout)
+            room = "".join(said.marks.plain(one.text) for one in _of(row, Heading.ROOMS))
+            last = _ListedMeeting(
+                day, said.marks.value(events[at % len(events)].text).event, time, room, turnout
+            )
             yield last
 
 
-def _is_bare(said: Said, day: Piece) -> bool:
+def _is_bare(said: Said, day: MessagePiece) -> bool:
     return day.kind == "days" and bool(said.marks.value(day.text[0]).is_bare)
 
 
-def _check(row: Row, pieces: Sequence[Piece], *, is_held: bool) -> None:
+def _check(row: Row, pieces: Sequence[MessagePiece], *, is_held: bool) -> None:
     """One that is held has its turnout, one that is to come its hour."""
     days, events, times, rooms = (
-        len(_of(row, one)) for one in (Column.DAYS, Column.EVENTS, Column.TIMES, Column.ROOMS)
+        len(_of(row, one)) for one in (Heading.DAYS, Heading.EVENTS, Heading.TIMES, Heading.ROOMS)
     )
     clauses = {at for cell in row.values() for at in cell.clauses}
     is_said_to_be_held = any(one.kind == "was_held" and one.clause in clauses for one in pieces)
@@ -231,7 +234,7 @@ def _check(row: Row, pieces: Sequence[Piece], *, is_held: bool) -> None:
         raise NoTable  # 28号三点开大会，全员参加
 
 
-def _turnout(said: Said, told: Sequence[Piece], the_rest: str) -> str:
+def _turnout(said: Said, told: Sequence[MessagePiece], the_rest: str) -> str:
     """3号赵磊请假，14号王芳请假，其他都到了: that is said of both."""
     kinds = [kind for kind, _ in groupby(one.kind for one in told)]
     if kinds in ([], ["all"]):
@@ -242,7 +245,7 @@ def _turnout(said: Said, told: Sequence[Piece], the_rest: str) -> str:
     return said.marks.plain(some) + "，其他人都到了" * bool(the_rest)
 
 
-def _day(said: Said, told: Piece, last: _Meeting | None, past: PastDays | None) -> date:
+def _day(said: Said, told: MessagePiece, last: _ListedMeeting | None, past: PastDays | None) -> date:
     if told.kind == "nth":
         if last is None or said.marks.plain(told.text) not in _DAYS_LATER:
             raise NoTable

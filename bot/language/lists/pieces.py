@@ -12,7 +12,7 @@ WORD = "word"
 
 
 @dataclass(frozen=True, slots=True)
-class Piece:
+class MessagePiece:
     kind: str
     found: re.Match[str]
     clause: int
@@ -27,22 +27,22 @@ def of_kinds(**kinds: str) -> re.Pattern[str]:
     return phrase("|".join(f"(?P<{kind}>{words})" for kind, words in {**kinds, WORD: "(?s:.)"}.items()))
 
 
-def in_pieces(kinds: re.Pattern[str], text: str) -> list[Piece]:
+def in_pieces(kinds: re.Pattern[str], text: str) -> list[MessagePiece]:
     """Without its pauses, which only begin another clause."""
     found, clause = [], 0
     for one in kinds.finditer(text):
         if one.lastgroup == "pause":
             clause += 1
         else:
-            found.append(Piece(str(one.lastgroup), one, clause))
+            found.append(MessagePiece(str(one.lastgroup), one, clause))
     return found
 
 
-def in_clauses(each: Iterable[Piece]) -> list[list[Piece]]:
+def in_clauses(each: Iterable[MessagePiece]) -> list[list[MessagePiece]]:
     return [list(own) for _, own in groupby(each, key=lambda one: one.clause)]
 
 
-def other_words(each: Iterable[Piece]) -> list[str]:
+def other_words(each: Iterable[MessagePiece]) -> list[str]:
     """Each unbroken stretch of what is of no kind."""
     runs = groupby(each, key=lambda one: (one.kind == WORD, one.clause))
     return ["".join(one.text for one in run) for (are_words, _), run in runs if are_words]

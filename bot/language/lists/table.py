@@ -10,7 +10,7 @@ class NoTable(Exception):
     """The message is more than a list, or might be understood in two ways."""
 
 
-class Column(Enum):
+class Heading(Enum):
     DAYS = "days"
     LENGTHS = "lengths"
     PEOPLE = "people"
@@ -40,14 +40,14 @@ def gap(between: str) -> Gap:
 class Cell:
     """Values of one column, side by side. `of_each`: said with 各, 都 or 每天."""
 
-    column: Column
+    column: Heading
     values: list[Any]
     gap: Gap = Gap.NONE
     of_each: bool = False
     clauses: set[int] = field(default_factory=set)
 
 
-Row = dict[Column, Cell]
+Row = dict[Heading, Cell]
 """In the order in which they were said."""
 
 
@@ -90,7 +90,7 @@ def with_what_holds_for_all(each: Sequence[Row]) -> list[Row]:
     return [{**row, **shared} for row in each]
 
 
-def without_summaries(each: Sequence[Row], needed: Sequence[Column]) -> list[Row]:
+def without_summaries(each: Sequence[Row], needed: Sequence[Heading]) -> list[Row]:
     """12号、13号都学了，12号一小时，13号两小时: the first row only tells what the others spell out."""
     first, *others = each
     lacks = any(column not in first for column in needed)

@@ -55,9 +55,7 @@ _DAY_OF_EVENT = phrase(f"({DAY})(?:{PART}|{TIME}|的|[那这]个?[天次场堂]?
 _NOT_THAT_DAY = phrase(f"不是{DAY}[哈啊哦呀， ]*而?是(?:{DAY}(?={DAY}))?({DAY})")
 _SO_IT_IS = phrase(f"(?:所以|因此|那就)(?:我们?)?(?:想|打算|准备|就)*[放定排][在到]({DAY})")
 _FROM_ONE_TO_ANOTHER = phrase(f"({PERIOD}|{DAY})(?:到|至|[-~—、，和])({PERIOD}|{DAY})")
-_STILL = phrase(
-    "(?:[都也]?还)?[欠差剩缺](?!席)|[了啦冲忙事赶]|结案|案子|办案|任务|[要得](?:[填写交评]|考核|总结|述职)"
-)
+_STILL = phrase("(?:[都也]?还)?[欠差剩缺](?!席)|[了啦冲忙事赶]|结案|案子|[要得](?:[填写交评]|考核|总结|述职)")
 _A_DAY = phrase(DAY)
 _LIMIT = phrase("之?前|以前")
 _OUR_GROUP = phrase("(?:我们|咱们?|我|俺们?|本)(?:党)?(?:小)?组(?!织)")

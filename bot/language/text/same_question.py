@@ -44,6 +44,11 @@ _OURS = "(?P<ours>我们(?:小?组|支部))?"
 _QUESTIONS = (
     # the labels of an office's menus
     _same(anybody, "我的日程|日程(?:安排|表)?|(?:待开|近期)会议", "最近有什么会"),
+    _same(
+        anybody,
+        f"烦?请告知下一?次(?P<what>{A_MEETING})的(?:召开)?时间(?:，以便[^，。]{{2,10}})?",
+        r"下次\g<what>是什么时候",
+    ),
     _same(a_member, "会议通知", "最近有什么会"),
     _same(anybody, "(?P<when>[本下]个?[月周]|[0-9]{1,2}月)(?:计划|日程)", r"\g<when>有什么安排"),
     _same(an_officer, "待审?批的?(?:请假|假条)", "有哪些假要批"),
