@@ -17,7 +17,7 @@ def joined(replies: Sequence[Reply]) -> Reply:
     last = next((r for r in reversed(replies) if r.card), None)
     beside = [r.card.before if r is last and r.card else r.text for r in replies]
     return Reply(
-        text=_under_one_heading(told) + hints,
+        text=_under_one_heading(_each_remark_once(told)) + hints,
         card=replace(last.card, before="\n".join(filter(None, beside)) + hints)
         if last and last.card
         else None,
@@ -26,6 +26,19 @@ def joined(replies: Sequence[Reply]) -> Reply:
         done=next((r.done for r in replies if r.done), ""),
         aside=asides if any(reply.aside for reply in replies) else "",
     )
+
+
+def _each_remark_once(texts: Sequence[str]) -> list[str]:
+    """Of entries in a row that are followed by the same words, only the last is."""
+    parts = [text.partition("。") for text in texts]
+    remarks = [remark * ("已登记" in entry) for entry, _, remark in parts]
+    once = []
+    for at, (entry, stop, remark) in enumerate(parts):
+        before, behind = (
+            bool(remarks[at]) and remarks[one : one + 1] == [remark] for one in (at - 1, at + 1)
+        )
+        once.append(entry + stop + ("" if behind else remark.replace("这天", "这几天") if before else remark))
+    return once
 
 
 def _under_one_heading(texts: Sequence[str]) -> str:

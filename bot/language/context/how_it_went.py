@@ -64,7 +64,7 @@ def needs_no_make_up(shown: str) -> bool:
     return shown.startswith("您") and "不用补学" in shown.partition("。")[0]
 
 
-_MISSES_ITS_POINT = phrase("好的。|没有找到|请问(?:要改成什么|和哪几位)|需要登记")
+_MISSES_ITS_POINT = phrase("好的。|没有找到|请问(?:要改成什么|和哪几位)|需要登记|您刚才办的是")
 
 
 def has_missed_its_point(shown: str) -> bool:

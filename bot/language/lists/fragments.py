@@ -48,7 +48,7 @@ _PIECES = of_kinds(
     figure=NUMBER,
     title=entry_words.A_TITLE,
     instead=f"{SLIPS.pattern}|错了?|才[对是]|应该?是?|其实|实际上?|改(?:[成为到期]|过来|一?下)?|应为|不止|没那么[久长多]|换[成为]?|说的是|那天?是|的事",
-    more="[也又再还]有?|另外?有?|外?加上?|漏了|同[上理样款]|一?样|照这个?|之后|接着|然后|以及|补充|顺便|一?并|这么[长久多]",
+    more=f"同(?:一|{NUMBER})?天|同{LENGTH}|[也又再还]有?|另外?有?|外?加上?|漏了|同[上理样款]|一?样|照这个?|之后|接着|然后|以及|补充|顺便|一?并|这么[长久多]",
     leave=f"的?{EVENT}(?=[也还再都]*请)|的{EVENT}|请(?:个?假|上)?(?![登记帮你您])|假|(?:因为?|要|去)?{away.REASON}",
     made_up="补(?:学完?|完|好|过|(?=了))",
     talks=entry_words.TALKS,
@@ -58,7 +58,7 @@ _PIECES = of_kinds(
     says_yes="可以|通过|同意|批?准|批|过了|没问题|销号",
     him="[他她](?![们俩])",
     me="(?<![帮给替让])我(?![们的帮替给来说])",
-    fill=f"对了?|不好意思|抱歉|日[期子]|原因|理由|(?<=样的)问题|[得要](?=请)|(?<=再)来|帮|[{OH}嘛呗啦]|那个|[块起下]|{entry_words.LINKS}|{entry_words.FILLS}",
+    fill=f"对了?|不好意思|抱歉|日[期子]|原因|理由|(?<=样的)问题|[得要](?=请)|(?<=再)来|帮|[{OH}嘛呗啦]|那个|[这那]本书?|[块起下]|{entry_words.LINKS}|{entry_words.FILLS}",
 )
 VERBS = frozenset({"leave", "made_up", "talks", "serves", "studies", "says_yes", "says_no"})
 _VALUES = frozenset({"until", "me", "days", "length", "person", "branch", "item", "figure", "title"})

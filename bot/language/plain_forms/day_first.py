@@ -17,7 +17,12 @@ _WHERE_A_TOPIC_STANDS = (
 _LOGGED_LATER = phrase("^补[登记录]记?(?=自学)")
 
 
+_ONLY_ITS_DAY = phrase(f"(?:[给帮]我)?登?记[个一下]*自学[， ]({DAY})的?。?")
+
+
 def with_its_day_first(said: Said) -> Said:
+    if bare := _ONLY_ITS_DAY.fullmatch(said.text):
+        return said.part(f"登记{bare[1]}的自学")
     if "自学" not in said.text or len(re.findall(DAY, said.text)) != 1:
         return said
     found = next(filter(None, (one.search(said.text) for one in _WHERE_A_TOPIC_STANDS)), None)
