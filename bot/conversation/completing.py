@@ -264,9 +264,8 @@ def as_said(own: OwnRecord, message: Message) -> Reading | None:
         intent = Intent.MAKE_UP if mark.presence is Presence.MADE_UP else Intent.LOG_STUDY
         return _studied(intent, own.activity.held_on, own)
     if study is not None and study.make_up_for is None:
-        return _studied(
-            Intent.LOG_STUDY, study.on, own, alone=True
-        )  # on another day it is no attendance either
+        # moved to a Friday, it is no attendance either
+        return _studied(Intent.LOG_STUDY, study.on, own, alone=True)
     return None
 
 

@@ -5,6 +5,7 @@ from datetime import date, datetime
 import pytest
 
 from bot.ground.clock import ZONE
+from bot.language.choice.unreal import moves_no_meeting
 from bot.language.context.other_than_planned import Plan, may_be_a_change, what_differs
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.lists.fragments import fragment
@@ -116,6 +117,8 @@ def test_a_fragment_gives_what_it_names_and_takes_the_rest(deed: Reading, text: 
         ("支委会晚一天、晚半小时", {"to": "2026-12-23", "time": "15:30"}),
         ("支委会别在三楼会议室开了，党员活动室吧", {"place": "党员活动室"}),
         ("周三我有庭，支委会改到周四", {"to": "2026-12-24"}),
+        ("上次说的支委会改到周三", {"to": "2026-12-23"}),
+        ("幸亏支委会没提前到明天", {}),
         ("支委会改到周三或者周四", {}),
         ("支委会材料改到周三交", {}),
         ("上次支委会推迟了一小时", {}),
@@ -126,3 +129,15 @@ def test_a_fragment_gives_what_it_names_and_takes_the_rest(deed: Reading, text: 
 def test_what_a_plan_does_not_have_yet_is_its_change(text: str, meant: dict[str, str]) -> None:
     said = marked(text)
     assert (what_differs(said, PLAN) if may_be_a_change(said) else {}) == meant
+
+
+@pytest.mark.parametrize(
+    ("text", "stays"),
+    [
+        ("体检我推到24号了，免得跟支委会撞车", True),
+        ("庭审改到周二下午了，支委会周三开", False),
+        ("还好没人请假，支委会改到周三", False),
+    ],
+)
+def test_what_else_is_moved_may_be_why_the_meeting_is(text: str, stays: bool) -> None:
+    assert moves_no_meeting(marked(text)) is stays

@@ -7,7 +7,7 @@ import re
 from collections.abc import Mapping
 
 from bot.language.intents import Intent
-from bot.language.marking.marks import EVENT, LENGTH, NAME, NUMBER
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.findings import FAULT, severity_of
@@ -157,15 +157,16 @@ _MOVES = "(?:[改换挪调][到成在至]|推[到迟]|延[到后]|提前)"
 _OF_SOMETHING_ELSE = phrase(
     f"(?:[的把个]庭|^庭|庭审|合议|体检|材料|空调|汇报|会见|接孩子|[一二三]庭)(?:我|也|就|已经|的?时间)*{_MOVES}"
 )
+_MAY_MOVE_IT, _GETS_A_DAY = phrase("[改换挪调推延顺晚早放就]|提前"), phrase(f"{EVENT}(?:{DAY}|{TIME}吧)")
 _IS_OVERRULED = phrase(
-    f"^(?:上个?月那次|上[次回]那?个?|幸亏|还好|要是|万一|昨晚做梦)[^。]*{_MOVES}|以为[^，。]*{_MOVES}|(?:我说不行|我没(?:同意|答应)|没采纳|发错[的了]|记岔了)。?$"
+    f"^(?:上个?月那次|上[次回](?![说定讲])|幸亏|还好|昨晚做梦)[^，。]*{_MOVES}|^(?:要是|万一)[^。]*考虑{_MOVES}|以为[^，。]*{_MOVES}|(?:我说不行|我没(?:同意|答应)|没采纳|发错[的了]|记岔了)。?$"
 )
 
 
 def moves_no_meeting(said: Said) -> bool:
     """It is something else that is moved, and nothing more; or he tells of a change that is not to be."""
     rest = _OF_SOMETHING_ELSE.sub("", said.words)
-    is_all = rest != said.words and not re.search("[改换挪调推延顺]|提前|[晚早]|放|就", rest)
+    is_all = rest != said.words and not _MAY_MOVE_IT.search(rest) and not said.has(_GETS_A_DAY)
     return is_all or _IS_OVERRULED.search(said.words) is not None
 
 
