@@ -9,6 +9,7 @@ from learning import (
     abridging,
     cast,
     described,
+    earnest,
     edits,
     origin,
     reader,
@@ -22,7 +23,7 @@ from learning.tables import Made
 
 STEPS: tuple[Callable[[], Made], ...] = (
     reader.tables, twice.tables, cast.tables, described.tables, abridging.tables, edits.tables, settling.tables,
-    relays.tables, records.tables, sequels.tables,
+    relays.tables, records.tables, sequels.tables, earnest.tables,
 )  # fmt: skip
 """Each may weigh by the tables of those before it."""
 

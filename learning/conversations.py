@@ -15,7 +15,8 @@ from bot.standards import shipped_standard
 from learning import house
 
 NAME = "conversations"
-NOBODY = "-"
+NOBODY, MEANT = "-", "+"
+A_THURSDAY = datetime(2026, 12, 17, 12, tzinfo=ZONE)
 
 
 @dataclass(frozen=True)
@@ -44,6 +45,13 @@ def of_one_matter(*files: Path) -> Iterator[Saying]:
 def of_two_matters() -> Iterator[tuple[Person, str]]:
     """With a sign where the second begins."""
     return ((_person(who), text) for who, text in house.rows(house.SAMPLE / "two.tsv"))
+
+
+def meant_or_mentioned() -> Iterator[Saying]:
+    """Messages with the words of a deed. One that only mentions it is about nothing."""
+    for file in sorted((house.HERE / "earnest").glob("*.tsv")):
+        for who, sign, deed, text in house.rows(file):
+            yield Saying(Intent(deed) if sign == MEANT else Intent.OTHER, "", _person(who), A_THURSDAY, text)
 
 
 def _person(name: str) -> Person:

@@ -53,7 +53,7 @@ FACTS = {
 """The tables in the order in which they are made, and what a fact counts in each."""
 FAINT = {"intents": 0.093, "gists": 0.113, "rivals": 0.04, "pauses": 0.3, "words": 0.32, "seams": 0.1}
 """Smaller weights of the large tables are left out."""
-MOST = {"intents": 345_000, "gists": 171_000, "pauses": 74_000}
+MOST = {"intents": 345_000, "gists": 171_000, "pauses": 56_000}
 ONLY = {"pauses": dictation.PAUSE, "seams": matters.CUT, "rivals": sifting.STRAY}
 
 UNSIFTED = ("-8", "-9", "-11", "-12", "-13", "-14", "-16", "-17")
