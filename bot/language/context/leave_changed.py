@@ -20,10 +20,12 @@ Days = tuple[date, date]
 
 _A_DAY = phrase(DAY)
 _FROM_TO = phrase(f"({DAY})(?:{PART}|一直|请)*[到至]({DAY})")
-_FROM_THEN = phrase(f"({DAY})(?:起算?|算起|[就才]?开始|[才就]走)")
+_FROM_THEN = phrase(
+    f"({DAY})(?:起算?|算起|[就才]?开始|[才就]走)|(?:起始|开始)(?:日期?|时间)(?:[改换][到成为]|提前到|推迟到|是)({DAY})"
+)
 _UNTIL = phrase(
-    f"(?:(?:^|[请休住借待续直假批就]|延[长常]?|缩短|截止|(?:^|假|我|就)改)[到至]|(?:结束|截止)(?:日期|时间)[^，。]{{0,6}}?[成为是])({DAY})"
-    f"(?:为止|才?结束)?(?:就.{{1,2}})?[了吧嘛啊哈]*$|把({DAY})也连上"
+    f"(?:(?:^|[请休住借待续直假批就]|延[长常]?|缩短|截止?|(?:^|假|我|就)改)[到至]|(?:结束|截止)(?:日期|时间)[^，。]{{0,6}}?[成为是]|^截止)({DAY})"
+    f"(?:为止|才?结束)?(?:就.{{1,2}}|算)?[了吧嘛啊哈]*$|把({DAY})也连上"
 )
 _LASTS = phrase(f"(?:[请休住借待续直]|延[长常]?)[到至]{DAY}|连上")
 _BACK_LATER = phrase(f"(?:归期|返程|回程)[推延改]迟?[到至]({DAY})")
@@ -37,9 +39,9 @@ _AS_WELL = phrase(
     f"(?:还有|再[加请]个?{LENGTH}?)({DAY})|({DAY})的?我?(?:也|同样|还要)(?![^，。]*(?:能|可以|照常|在|同意|批|参加(?!不)|[来去到](?!不)))"
 )
 _IS_DENIED = phrase("不[请用要变休]|能来|还在|照[常旧]|没")
-_SAYS_THEY_ARE_OTHERS = phrase("[改换变]|压缩|提前|推迟")
+_SAYS_THEY_ARE_OTHERS = phrase("[改换变]|压缩|缩短|提前|推迟|往[前后][推挪提]")
 _IS_OF_MORE = phrase(
-    f"{NAME}|{EVENT}|提醒|通知(?:大家|他)|整改|问题|补学|自学|会议|志愿|谈[心话]|党费|开会|另一|[他她]|同事(?!换)|可能|也许|不一定|看情况|再说|到时|别[改动]|不用改|不[改动]|算了|{ITEM}|^[^假]*延期[^假]*$|不是{DAY}|{NUMBER}[到至]{DAY}"
+    f"{NAME}|{EVENT}|提醒|通知(?:大家|他)|整改|问题|补学|自学|会议|志愿|谈[心话]|党费|开会|另一|[他她]|同事(?!换)|可能|也许|不一定|看情况|再说|到时|别[改动]|不用改|不[改动]|(?<!{DAY})算了|{ITEM}|^[^假]*延期[^假]*$|不是{DAY}|{NUMBER}[到至]{DAY}"
 )
 
 
@@ -82,7 +84,7 @@ def _other_days(said: Said, clause: str, was: Days) -> tuple[date | None, date |
         overlaps = first is not None and last is not None and first <= end and start <= last
         return (first, last) if (overlaps and "从" in clause) or said.has(_SAYS_THEY_ARE_OTHERS) else None
     if (found := _FROM_THEN.search(clause)) and start < end:
-        return _day(said, found[1], in_its_month), end
+        return _day(said, found[1] or found[2], in_its_month), end
     if (found := _BACK_LATER.search(clause)) and start < end:
         return start, _day(said, found[1], start)
     if (found := _UNTIL.search(clause)) and (start < end or _LASTS.search(clause)):
