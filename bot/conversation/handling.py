@@ -22,6 +22,7 @@ from bot.conversation.alarms import each_reminder
 from bot.conversation.at_odds import at_odds
 from bot.conversation.away_longer import for_all_that_time, still_expected
 from bot.conversation.by_themselves import NOTED
+from bot.conversation.calling_back import to_be_shown
 from bot.conversation.chasing import by_his_name
 from bot.conversation.decider_urged import to_verify_it
 from bot.conversation.down_the_list import of_the_listed
@@ -57,6 +58,7 @@ from bot.domain.refusal import Refusal
 from bot.language.choice.labels import named
 from bot.language.choice.offering import is_shown_anyway
 from bot.language.choice.unreal import wants_nothing_done
+from bot.language.context.how_it_went import is_a_card
 from bot.language.context.replies import is_at_a_loss
 from bot.language.context.wavering import Wavers
 from bot.language.intents import (
@@ -87,7 +89,9 @@ def own_matter(
     if wants_nothing_done(clean(message.text)):
         return Reply(wording.LEFT_AS_IT_WAS)
     if understanding.rows:
-        return _row_by_row(message, understanding.rows, work, may_write=may_write)
+        if not may_write:
+            raise MustWrite
+        return _on_one_card(message, understanding.rows, work)
     as_said = message
     with_words = () if understanding.turned else step_with_its_words(message, understanding, work)
     if understanding.stands and message.says(ProblemCue.PLEADS_FOR_TIME) and not understanding.turned:
@@ -127,7 +131,7 @@ def own_matter(
     if matters:
         return _all_of(message, matters, work)
     if understanding.parts:
-        return joined([_part(message, one, work, may_write=may_write) for one in understanding.parts])
+        return _each_part(message, understanding.parts, work, may_write=may_write)
     reply = _or_the_nearest(message, understanding, work, may_write=may_write)
     if not understanding.left_out:
         return reply
@@ -135,10 +139,14 @@ def own_matter(
     return joined([note, reply] if reply.card else [reply, note])
 
 
-def _row_by_row(message: Message, rows: Sequence[PartSaid], work: Work, *, may_write: bool) -> Reply:
-    """On one card, each as if it had been said alone [decision 208]."""
-    if not may_write:
-        raise MustWrite
+def shown_again(message: Message, deeds: Sequence[Reading], work: Work) -> Reply:
+    """What stood on several cards, on one."""
+    rows = [PartSaid(str(one.slots[SAID]), Understanding((to_be_shown(one),))) for one in deeds]
+    return _on_one_card(message, rows, work)
+
+
+def _on_one_card(message: Message, rows: Sequence[PartSaid], work: Work) -> Reply:
+    """Each as if it had been said alone [decision 208]."""
     each = [replace(message.about(one), turned=True, alone=len(rows) == 1) for one in rows]
     return _all_of(message, each, work)
 
@@ -246,6 +254,22 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
 def _without_a_yes(readings: tuple[Reading, ...]) -> tuple[Reading, ...]:
     """确认，另外我请个假, where no card waits for it."""
     return tuple(one for one in readings if one.intent not in (Intent.CONFIRM, Intent.CANCEL)) or readings
+
+
+def _each_part(whole: Message, parts: Sequence[PartSaid], work: Work, *, may_write: bool) -> Reply:
+    """One card waits at most: where several parts get one, it shows them all."""
+    cards: dict[int, tuple[Reading, ...]] = {}
+    with suppress(Unwanted), work.savepoint() if may_write else nullcontext():
+        replies = []
+        for at, one in enumerate(parts):
+            replies.append(_part(whole, one, work, may_write=may_write))
+            if is_a_card(replies[-1].text) and (card := waiting.current(whole, work)):
+                cards[at] = waiting.waits(card).readings
+        if len(cards) < 2:
+            return joined(replies)
+        raise Unwanted
+    others = [_part(whole, one, work, may_write=True) for at, one in enumerate(parts) if at not in cards]
+    return joined([*others, shown_again(whole, [one for card in cards.values() for one in card], work)])
 
 
 def _part(whole: Message, part: PartSaid, work: Work, *, may_write: bool) -> Reply:

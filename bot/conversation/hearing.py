@@ -8,7 +8,7 @@ from bot.affairs.house import House
 from bot.chat import ENTERED, Incoming
 from bot.conversation import last_question, waiting
 from bot.conversation.deciding import may_decide
-from bot.conversation.router import Router
+from bot.conversation.router import Message, Router
 from bot.domain.people import Person, Roster
 from bot.language.cards.and_more import yes_first
 from bot.language.cards.card_matters import gives_topic, may_drop_one
@@ -168,6 +168,34 @@ class Listener:
                 self._refrains[said_by_many] = sense
         return Heard(incoming, roster, speaker, text, sense, typed)
 
+    def message(self, heard: Heard, speaker: Person) -> Message:
+        """As its handlers get it."""
+        incoming = heard.incoming
+        first = (
+            heard.sense.understanding.readings[0] if heard.sense.understanding.readings else unread(incoming)
+        )
+        branch = heard.roster.branch(speaker.branch)
+        if branch is None:
+            raise LookupError(f"no branch of {speaker.account}")
+        return Message(
+            id=incoming.id,
+            address=incoming.address,
+            at=incoming.at,
+            text=heard.text,
+            sender=speaker,
+            branch=branch,
+            roster=heard.roster,
+            house=self._house,
+            routes=self._router,
+            reader=self.reader(heard.roster),
+            intent=first.intent,
+            slots=first.slots,
+            question=heard.sense.understanding.question or "",
+            tap=incoming.tap,
+            attachment=incoming.attachment,
+            quoted=incoming.quoted,
+        )
+
     def as_typed(self, heard: Heard) -> Heard:
         """With all its words."""
         if heard.speaker is None:
@@ -179,7 +207,7 @@ class Listener:
         sense = self._as_weighed(incoming, speaker, text, reader)
         if rule := self._of_the_rulebook(incoming, speaker, text, reader, sense):
             return Sense(Understanding((rule,)), only_asks=not incoming.address.chat, otherwise=sense)
-        is_his_own = _is_his_own(incoming, sense.understanding)
+        is_his_own = is_typed_to_us(incoming, sense.understanding)
         if is_his_own and not sense.only_asks and only_wants_to_know(clean(text)):
             sense = replace(sense, is_partial=True)
         elif is_his_own and is_a_lookup(clean(text)):
@@ -212,7 +240,7 @@ class Listener:
 
     def _as_weighed(self, incoming: Incoming, speaker: Person, text: str, reader: Reader) -> Sense:
         understanding = (reader.closely if incoming.tap is None else reader.read)(text, speaker, incoming.at)
-        is_his_own = _is_his_own(incoming, understanding)
+        is_his_own = is_typed_to_us(incoming, understanding)
         told = meant(clean(text)) if is_his_own else None
         goes_on = incoming.tap is None and last_question.may_go_on(text, speaker, incoming.at, reader)
         is_short = is_his_own and whole.may_need_its_matter(clean(text), understanding)
@@ -274,7 +302,7 @@ def _as_a_known_question(text: str, speaker: Person, incoming: Incoming, reader:
     return text if catchwords.is_read_well(text, usual) else question
 
 
-def _is_his_own(incoming: Incoming, understanding: Understanding) -> bool:
+def is_typed_to_us(incoming: Incoming, understanding: Understanding) -> bool:
     is_secret = any(one.intent is Intent.REFUSE_SECRET for one in understanding.readings)
     return incoming.tap is None and not incoming.address.chat and not is_secret
 

@@ -67,13 +67,13 @@ def second_tries(
     told, has_rows = fragment(marked(message.text)), waits is not None and len(waits.readings) > 1
     last = _last(message, waits, work) if told is not None or has_rows else None
     if last is not None and (rows := with_one_row_changed(marked(message.text), last.card, marked)):
-        return [SecondTry(partial(_has_other_rows, rows), partial(_on_a_card, message, rows, work))]
+        return [SecondTry(partial(_has_other_rows, rows), partial(on_a_card, message, rows, work))]
     if told is None or last is None:
         return []
     if "item" in last.deed.slots:
         return _of_a_step(message, told, last, goes_on, work)
     if words := _for_somebody_else(told, last):
-        return [SecondTry(lambda usual: not _has_acted(usual), partial(goes_on, words))]
+        return [SecondTry(lambda usual: not has_acted(usual), partial(goes_on, words))]
     on_the_card = {name for one in last.card for name in _its_values(one)}
     is_of_others = bool(told.people) and on_the_card.isdisjoint(one.name for one in told.said.known())
     is_of_others = is_of_others or (len(last.card) > 1 and bool(told.lengths))
@@ -192,7 +192,7 @@ def _shown(
     """`card`: the `new` readings with those that stay beside them."""
 
     def is_needed(usual: Tried) -> bool:
-        if not _has_acted(usual):
+        if not has_acted(usual):
             return usual.is_poor or bool(told.whose) or how_it_went.has_missed_its_point(usual.reply.text)
         if told.how is How.UNSAID and not last.card:
             return False  # it is whole as it stands
@@ -209,11 +209,11 @@ def _shown(
             [one for each in last.card for one in _its_values(each)], usual
         )
 
-    answer = partial(_on_a_card, message, card, work)
+    answer = partial(on_a_card, message, card, work)
     return [SecondTry(is_needed, answer, lambda found: not found.wrote and not found.is_poor)] if new else []
 
 
-def _on_a_card(message: Message, card: Sequence[Reading], work: Work) -> Reply:
+def on_a_card(message: Message, card: Sequence[Reading], work: Work) -> Reply:
     """It takes the place of the one that waits."""
     work.pending.drop(str(message.address))
     each = [shown_first(Reading(one.intent, {SAID: message.text, **one.slots})) for one in card]
@@ -231,10 +231,10 @@ def _people_on(card: Sequence[Reading]) -> list[str]:
 
 
 def _does_not_name(values: Sequence[str], usual: Tried) -> bool:
-    return not _has_acted(usual) or any(one not in usual.reply.text for one in values)
+    return not has_acted(usual) or any(one not in usual.reply.text for one in values)
 
 
-def _has_acted(usual: Tried) -> bool:
+def has_acted(usual: Tried) -> bool:
     return usual.wrote or (bool(usual.waits) and how_it_went.is_a_card(usual.reply.text))
 
 

@@ -155,16 +155,15 @@ class Pieces:
         ):
             return True
         if usual.wrote or replies.proposes(usual.reply.text):
-            return self._has_lost_its_day(deed, earlier, usual.reply)
+            return is_begun and self._has_lost_its_day(deed, usual.reply)
         return usual.is_poor or (bool(usual.waits) and how_it_went.asks_back(usual.reply.text))
 
-    def _has_lost_its_day(self, deed: Reading, earlier: Understanding, reply: Reply) -> bool:
+    def _has_lost_its_day(self, deed: Reading, reply: Reply) -> bool:
         day = deed.slots.get("date")
         is_named = (
             self._marked(self.before).names_a_day() and not self._marked(self.message.text).names_a_day()
         )
-        is_its_own = day is not None and is_named and earlier.readings[0].intent is deed.intent
-        return is_its_own and wording.day(date.fromisoformat(str(day))) not in reply.text
+        return day is not None and is_named and wording.day(date.fromisoformat(str(day))) not in reply.text
 
     def _as_one(self, whole: Understanding) -> Reply:
         self.work.pending.drop(str(self.message.address))

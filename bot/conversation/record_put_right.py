@@ -163,7 +163,12 @@ def _is_too_far_fetched(said: Said, read: Understanding, record: Logged, slots: 
     named, told = referring.day_and_kind(said), read.readings[0]
     if named is not None and abs(named[0] - record.day) > A_WEEK and slots.keys() - {"to"}:
         return True  # 7月1日党课的主讲人登错了
-    if slots.get("to") == str(record.day + A_WEEK) and slots.keys() - {"to"} and not record.just:
+    is_of_the_next = named is not None and named[0] == record.day + A_WEEK and "to" not in slots
+    if (
+        (is_of_the_next or slots.get("to") == str(record.day + A_WEEK))
+        and slots.keys() - {"to"}
+        and not record.just
+    ):
         return True  # last Friday's, which is not logged yet, is not the one before it
     is_whole = told.intent is Intent.LOG_MEETING and read.asked is None and "present" in told.slots
     is_whole = is_whole and said.names_a_day() and not record.just

@@ -31,7 +31,9 @@ from bot.conversation import (
     meant,
     not_of_it,
     one_more_card,
+    only_spoken_of,
     open_question,
+    other_fridays,
     out_of_sight,
     pages,
     said_anew,
@@ -64,7 +66,7 @@ from bot.conversation.card_reworded import (
 from bot.conversation.change_by_change import ChangeByChange
 from bot.conversation.following_up import has_asked_since, of_our_list, of_the_list
 from bot.conversation.handling import as_it_is_read, own_matter, together
-from bot.conversation.hearing import Heard, Listener, MustWrite, Sense, unread
+from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
 from bot.conversation.in_a_row import InARow
 from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.lapsing import YES_OR_NO, not_lapsed, unnoticed, with_word_of
@@ -73,6 +75,7 @@ from bot.conversation.leaves_sorted import with_those_on_the_card
 from bot.conversation.misunderstood import Misunderstood
 from bot.conversation.no_answer import second_thought
 from bot.conversation.no_question import is_of_what_waits, is_offered, points_at_one
+from bot.conversation.one_after_another import OneAfterAnother, may_be_several
 from bot.conversation.put_off import at_another_moment, not_out_yet
 from bot.conversation.redrafting import with_other_words
 from bot.conversation.router import Message, Router
@@ -83,7 +86,7 @@ from bot.conversation.spelt_out import spelt_out
 from bot.conversation.those_shown import of_those_shown
 from bot.conversation.to_its_handler import straight_to_it
 from bot.conversation.to_what_waits import what_it_is_to_it
-from bot.domain.people import Person, Roster
+from bot.domain.people import Roster
 from bot.domain.refusal import NothingPending, NotOnRoster, Refusal
 from bot.language.cards.on_hold import only_wants_a_moment
 from bot.language.choice.offering import only_asks
@@ -101,8 +104,6 @@ class Dialogue:
     """Understands and answers, within the transaction it is given."""
 
     def __init__(self, router: Router, house: House) -> None:
-        self._router = router
-        self._house = house
         self._listener = Listener(router, house)
 
     def hear(self, incoming: Incoming, roster: Roster) -> Heard:
@@ -121,7 +122,7 @@ class Dialogue:
     def _leans(self, heard: Heard, work: Work) -> bool:
         if heard.speaker is None or not heard.sense.is_partial:
             return False
-        return same_subject.needs_trying(self._message(heard, heard.speaker), work)
+        return same_subject.needs_trying(self._listener.message(heard, heard.speaker), work)
 
     def turn(self, heard: Heard, work: Work, *, may_write: bool = True) -> Reply:
         """Answer. A refusal undoes what its handler did and becomes a sentence.
@@ -129,19 +130,41 @@ class Dialogue:
         Raises:
             MustWrite: it may not, and the scene made more of a question than its words showed.
         """
-        heard = spelt_out(heard, self._listener, work)
-        if not heard.typed:
-            return self._turn(heard, work, may_write=may_write)
-        return or_as_typed(heard, work, self._turn, self._listener, may_write=may_write)
+        if heard.speaker is None or heard.sense.bare or not heard.text:
+            return self._as_one(heard, work, may_write=may_write)
+        message = self._listener.message(heard, heard.speaker)
 
-    def _turn(self, heard: Heard, work: Work, *, may_write: bool) -> Reply:
+        def answer(*, is_pieced: bool) -> Reply:
+            each = None
+            if not heard.sense.plain and may_be_several(heard, work):
+                each = OneAfterAnother(message, heard, self._listener, self._alone, work)
+            found = each and each.answered(may_write=may_write)
+            return found or self._as_one(heard, work, may_write=may_write, is_pieced=is_pieced)
+
+        if not may_write or heard.sense.meant is not None:
+            return answer(is_pieced=False)
+        return only_spoken_of.unless_it_is(message, answer, work)
+
+    def _alone(self, heard: Heard, work: Work) -> Reply:
+        if heard.sense.only_reads:
+            self.remember(heard, work)
+        return self._as_one(heard, work, may_write=True, is_pieced=True)
+
+    def _as_one(self, heard: Heard, work: Work, *, may_write: bool, is_pieced: bool = False) -> Reply:
+        heard, turn = spelt_out(heard, self._listener, work), partial(self._turn, is_pieced=is_pieced)
+        if not heard.typed:
+            return turn(heard, work, may_write=may_write)
+        return or_as_typed(heard, work, turn, self._listener, may_write=may_write)
+
+    def _turn(self, heard: Heard, work: Work, *, may_write: bool, is_pieced: bool) -> Reply:
         incoming, speaker = heard.incoming, heard.speaker
         if speaker is None:
             return NOTHING if incoming.event else Reply(refusals.sentence(NotOnRoster(incoming.address.user)))
         if not heard.text and incoming.attachment is None:
             return NOTHING
         work.acting(actor=speaker.account, source=incoming.address.platform, message_id=incoming.id)
-        message, noted = self._message(heard, speaker), work.audit.noted
+        message, noted = self._listener.message(heard, speaker), work.audit.noted
+        message = replace(message, is_pieced=True) if is_pieced else message
         lapsed = unnoticed(message, work)
         left = unanswered.left_for(message, heard.sense.understanding, work)
         if (lapsed or left) and not may_write:
@@ -211,6 +234,7 @@ class Dialogue:
         others = [
             *called_off.the_record(message, work),
             *(asked_politely.as_an_order(message, goes_on) if waits is None else ()),
+            *other_fridays.second_try(message, waits, work),
             *in_a_few_words.second_tries(message, waits, goes_on, work),
             *one_more_card.second_try(message, waits, work),
             *pieces.second_try(),
@@ -354,35 +378,10 @@ class Dialogue:
         """Some of its words, as a message that follows it."""
         heard = self.hear(Incoming(message.id, message.address, message.at, words), message.roster)
         heard = heard._replace(sense=heard.sense.otherwise or heard.sense)  # it needs its scene
-        part = replace(self._message(heard, message.sender), is_pieced=is_pieced)
+        part = replace(
+            self._listener.message(heard, message.sender), is_pieced=is_pieced or message.is_pieced
+        )
         return without_a_scene.answered(part, heard.sense, work) or self._in_context(part, heard.sense, work)
-
-    def _message(self, heard: Heard, speaker: Person) -> Message:
-        incoming = heard.incoming
-        first = (
-            heard.sense.understanding.readings[0] if heard.sense.understanding.readings else unread(incoming)
-        )
-        branch = heard.roster.branch(speaker.branch)
-        if branch is None:
-            raise LookupError(f"no branch of {speaker.account}")
-        return Message(
-            id=incoming.id,
-            address=incoming.address,
-            at=incoming.at,
-            text=heard.text,
-            sender=speaker,
-            branch=branch,
-            roster=heard.roster,
-            house=self._house,
-            routes=self._router,
-            reader=self._listener.reader(heard.roster),
-            intent=first.intent,
-            slots=first.slots,
-            question=heard.sense.understanding.question or "",
-            tap=incoming.tap,
-            attachment=incoming.attachment,
-            quoted=incoming.quoted,
-        )
 
 
 def _may_choose(message: Message, guess: Pending | None) -> bool:

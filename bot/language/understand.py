@@ -54,6 +54,7 @@ from bot.language.marking.names import Directory
 from bot.language.marking.numbers import mark_numbers
 from bot.language.marking.said import Said
 from bot.language.marking.subjects import Subjects
+from bot.language.marking.when_told import without_when_it_is_told
 from bot.language.pasted.reading import MAY_BE_PASTED, Pasted, as_pasted, without_what_it_decided
 from bot.language.phrase import phrase
 from bot.language.plain_forms import in_plain_forms
@@ -359,6 +360,7 @@ class Reader:
         text = self._people.mark_spoken(text, speaker, marks)
         text = mark_items(mark_counted_days(text, marks), marks)
         text = within_their_frames(mark_dates(text, marks), marks, at.date())
+        text = without_when_it_is_told(text, marks, at.date(), self._calendar)
         text = with_their_labels(self._people.mark_inexact(text, speaker, marks))
         text = with_topics_as_words(mend(mark_numbers(text, marks), marks), marks)
         branch = self._roster.branch(speaker.branch)

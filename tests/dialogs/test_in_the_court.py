@@ -102,3 +102,11 @@ def test_a_problem_that_was_imported_and_has_no_steps_may_be_called_by_other_wor
         assert "第十一党支部" in answer
 
     in_a_court(run)
+
+
+def test_a_request_of_several_lines_is_answered() -> None:
+    def run(work: Work) -> None:
+        (answer,) = Court(work).answers("王芳", ["想了解两项：\n1.我的学时\n2.我的待办"])
+        assert "要您办的事" in answer or "学时" in answer
+
+    in_a_court(run)

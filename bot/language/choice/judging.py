@@ -51,7 +51,7 @@ _FOR_THEM = phrase(f"[代替帮给]{NAME}[^，。：]{{0,10}}请个?假")
 """Of a day to come it is leave, however many are named."""
 _HOW_THE_DUES_STAND = phrase("^[^，。：齐完了]{0,14}党费的?[收缴交纳]{0,2}情况。?$")
 _WANTS_TO_SEE = phrase(
-    "(?:请|麻烦|[帮给]我)*(?:提供|汇总|列出|统计|查[看询]|告知我)(?!.*(?:[催发]|提醒|通知|告[诉知]|[让叫请]各|前[报交])).+"
+    "(?:请|麻烦|[帮给]我)*(?:提供|汇总|列出|统计|查[看询]|告知(?:我|..?.?(?:同志)?的))(?!.*(?:[催发]|提醒|通知|告[诉知]|[让叫请]各|前[报交])).+"
 )
 """请提供各支部整改进展 is asked of us, and not of them."""
 _TELLS_WHY_AWAY = phrase(f"^{NAME}(?:[、和跟]?{NAME})*都?请假了?[， ]?都?{away.REASON}了?。?$")

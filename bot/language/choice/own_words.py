@@ -106,7 +106,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
         )
     ),
     "open_check_in": OwnWords(phrase("[签码到扫]|打卡|考勤|点名")),
-    "relay": OwnWords(phrase("^(?!.*[批准]了)")),
+    "relay": OwnWords(phrase("^(?!.*[批准]了|那?我(?:自己|再|去)*问)")),
     "inspected": OwnWords(
         phrase(
             "^(?!.*(?:几个|几家|多少|哪[些几个]))(?![^完束毕]*检查发现[^完束毕]*$)(?![^完束毕了过]*(?:约|打算|准备|[明后]天|下周)[^完束毕了过]*$)"
@@ -142,7 +142,9 @@ OWN_WORDS: Mapping[str, OwnWords] = {
         phrase(
             "^(?!.*(?:会不会|是不是会)提醒|.*会提醒我(?:[吗么]|不[？。]?$)|[^醒]*(?:不[用要必]|别)再?提醒[^醒叫喊]*$)"
         ),
-        unless_clear=phrase("(?:提醒|提示|[叫喊催]|通知|告诉).{0,2}[我俺]|[定设].{0,12}(?:提醒|闹钟)"),
+        unless_clear=phrase(
+            "(?:提醒|提示|[叫喊催]|通知|告诉).{0,2}[我俺]|[我俺]提个醒|[定设].{0,12}(?:提醒|闹钟)"
+        ),
     ),
     "forget_reminder": OwnWords(
         phrase("^(?!.*(?<![不别没])(?:要的|还要|留着|照旧)[。！啊哈]*$)"),
@@ -201,7 +203,10 @@ OWN_WORDS: Mapping[str, OwnWords] = {
         unless_clear=phrase("[出考全缺]勤|缺|请假|[没不][来到去]|到会|参[加会学]|来得|率"),
     ),
     "all_calendars": OwnWords(unless_clear=phrase("安排|计划|活动|[开有]会|定在|哪天|几点|时候")),
-    "wrong_record": OwnWords(unless_clear=phrase("[错漏改]|更正|申诉|缺|请假|没有?[我记登]|明明|不对")),
+    "wrong_record": OwnWords(
+        unless_clear=phrase("[错漏改]|更正|申诉|缺|请假|没有?[我记登]|明明|不对"),
+        plainly=phrase("[给帮把]我改[成为回]到会[吧啊。]*$"),
+    ),
     "wrong_points": OwnWords(phrase("分|扣|评")),
     "who_logs_a_talk": OwnWords(phrase("^(?!.*我是?要登记[^吗么不？]*$).*(?:[谈聊唠谝]|龙门阵|交[心流])")),
     "talked": OwnWords(phrase("[谈聊唠谝]|龙门阵|交[心流]|倾偈|摆过")),

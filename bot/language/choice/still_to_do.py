@@ -172,6 +172,14 @@ _MEANS_TO_TALK = phrase("^[^，。]*(?:谈一?谈|聊一?聊|[谈聊]一下)心?
 _LATER_TODAY = {"下午": 13, "晚上": 17, "今晚": 17, "下班": 16}
 
 
+_OF_SOMETHING_ELSE = phrase(f"(?<=谈[心话])(?:{NUMBER}次)?，(?:(?:[说谈聊]的|内容|主要)是|{NAME}那边).*")
+"""What it was about; whom he has yet to see."""
+
+
+def _came_to_no_talk(said: Said) -> bool:
+    return _NOT_TALKED.search(_OF_SOMETHING_ELSE.sub("", said.text)) is not None
+
+
 def is_later_today(said: Said, words: str) -> bool:
     return any(part in words and said.at.hour < hour for part, hour in _LATER_TODAY.items())
 
@@ -183,7 +191,7 @@ def is_still_ahead(said: Said, one: Reading) -> bool:
         return False
     is_of_today = said.glance(Tense.PAST) in (None, said.today) or "今晚" in said.words
     is_ahead = is_of_today and is_later_today(said, said.words)
-    return is_ahead or (is_a_talk and (said.has(_NOT_TALKED) or (is_of_today and said.has(_MEANS_TO_TALK))))
+    return is_ahead or (is_a_talk and (_came_to_no_talk(said) or (is_of_today and said.has(_MEANS_TO_TALK))))
 
 
 _HAS_BEEN_DONE = phrase("(?<![不为除])了|已|过(?![几两一])|[好换改新交]的|完毕|全部")

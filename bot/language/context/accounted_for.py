@@ -223,6 +223,27 @@ _ONLY_AFTERWARDS = phrase(f"(?:假|不了).*{PERIOD}")
 """学习请假，下周补上."""
 
 
+def _is_of_today_for_want_of_a_day(told: Reckoning) -> bool:
+    """周六碰上祁佳，跟她谈了次心: a day that is over is named, and today is not."""
+    said, days = told.said, told.of(MarkKind.DAY)
+    is_of_today = any(
+        one.intent in (Intent.LOG_STUDY, Intent.LOG_TALK) and one.slots.get("date") == str(said.today)
+        for one in told.deeds
+    )
+    named = {one.on(said.today, Tense.PAST, said.calendar) for one in said.values(DAY)}
+    is_past = any(one and one < said.today for one in named)
+    return (
+        is_of_today
+        and bool(days)
+        and is_past
+        and said.today not in named
+        and not _JUST_NOW.search(said.words)
+    )
+
+
+_JUST_NOW = phrase("刚|现在|这会")
+
+
 def _has_a_length_worked_out(told: Reckoning) -> bool:
     """党章和准则各一小时: the minutes that would be written were not said."""
     lengths = told.of(MarkKind.LENGTH)
@@ -260,6 +281,7 @@ SIGNS: tuple[Callable[[Reckoning], bool], ...] = (
     _may_be_of_other_days,
     _passes_over_a_study,
     _lies_outside_its_time,
+    _is_of_today_for_want_of_a_day,
     _has_a_length_worked_out,
     _runs_on,
     _tells_of_everybody,

@@ -76,6 +76,10 @@ def is_a_card(shown: str) -> bool:
     return "【请确认】" in shown
 
 
+def is_only_a_card(shown: str) -> bool:
+    return shown.startswith("【请确认】") and shown.rpartition("\n")[2].startswith("确认请回复")
+
+
 def has_logged_own_study(shown: str) -> bool:
     return "自学" in shown
 

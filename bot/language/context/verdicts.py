@@ -65,7 +65,8 @@ _ONLY_IF = f"(?:要是|如果|假如|若是?|除非)[^，。；]*[，]?我?[就�
 _IS_NO_NO = f"(?:不是|并非|没说)我?不给?[他她]?(?:{_GRANTS}|[批准])(?=[，。； ](?:只?是)?我?[^，。；]*(?:还没|再[说看议定]))"
 _IN_NO_HURRY = f"(?:别|不用?)[急忙]着?(?:{_GRANTS}|批)"
 _FOR_ANOTHER = "留给[^，。；我]{2,4}[批定]"
-_STILL_OPEN = phrase(f"(?:{_ONLY_IF}|{_IN_NO_HURRY}|{_FOR_ANOTHER})(?=[，。； ]|$)|{_IS_NO_NO}")
+_EITHER_WAY = "(?:通过不通过|同意不同意|批不批|准不准)，?我?还?没(?:想好|定)呢?"
+_STILL_OPEN = phrase(f"(?:{_ONLY_IF}|{_IN_NO_HURRY}|{_FOR_ANOTHER}|{_EITHER_WAY})(?=[，。； ]|$)|{_IS_NO_NO}")
 
 
 def is_still_open(words: str) -> bool:

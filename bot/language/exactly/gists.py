@@ -130,7 +130,8 @@ def may_have_one(text: str, read: Understanding) -> bool:
 def refined(said: Said, read: Understanding) -> Understanding:
     """The gist with what is named beside it; as it was read where there is none."""
     gist, weight = likeliest(said)
-    if weight < _needed(said, read) or forwarded(said.words) or not _may_be_meant(gist, said):
+    is_too_faint = weight < _needed(said, read) and not own_words(gist).plainly.search(said.words)
+    if is_too_faint or forwarded(said.words) or not _may_be_meant(gist, said):
         return read
     if weight < UNNAMED and GISTS[gist][0] in WRITES and not own_words(gist).unless_clear.search(said.words):
         return read

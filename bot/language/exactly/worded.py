@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading, Understanding, Values
-from bot.language.marking.marks import EVENT, NAME
+from bot.language.marking.marks import EVENT, NAME, NUMBER
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -23,6 +23,7 @@ Readings = tuple[Reading, ...]
 A_FAULT = 20.0
 """So much must speak for one, where a visit is reported."""
 _WHAT_CAME_OF_IT = phrase("(?:^|[，。； 上议还并])(?:决定|决议|强调|议定)")
+_NUMBERED = phrase(f"议[题程]：{NUMBER}[.、][^，。]+[； ]{NUMBER}[.、]")
 
 
 def may_be_worded(read: Understanding) -> bool:
@@ -66,10 +67,8 @@ def _of_meetings(said: Said, meetings: Readings) -> Readings:
 def _as_weighed(said: Said, meetings: Readings) -> Readings:
     """Of several, a topic is of the one that was named before it."""
     found, events = free_words(said, Told.MEETING, meetings), [one.slots.get("event") for one in meetings]
-    if said.has(THEMED) or said.has(
-        _WHAT_CAME_OF_IT
-    ):  # resolving.py tells topics from points and resolutions
-        return meetings
+    if any(map(said.has, (THEMED, _WHAT_CAME_OF_IT, _NUMBERED))):
+        return meetings  # resolving.py tells topics from points and resolutions
     if len(meetings) == 1:
         return (_with_its_title(said, _of_a_meeting(meetings[0], found)),)
     topics = {one.slots.get("topic") for one in meetings}
@@ -203,7 +202,8 @@ def _note(said: Said, readings: Readings) -> Readings:
     ends_there = (note and note in "，".join(more)) or _THEN_A_REMARK.fullmatch(note)
     if reminds and more and ends_there and _follows_the_wish(said, first):
         return (_with(one, {"note": first.rstrip("哈啊呀吧哦")}),)  # not what is said beside it
-    if reminds and (note.endswith(("还有", "和", "跟", "以及")) or note.startswith(f"后{first}")):
+    is_cut_short = note.endswith(("还有", "和", "跟", "以及")) or first.startswith((f"{note}那", f"{note}的"))
+    if reminds and (is_cut_short or note.startswith(f"后{first}")):
         return readings
     return (_with(one, {"note": _from_a_whole_word(said, one, note)}),) if note else readings
 

@@ -20,7 +20,7 @@ _YEAR = (
 )
 _ITEM_AHEAD = (
     "问题|整改|通过|退回|验收|销号|条|项|申请|延期|有异议|不认|打回|改[好完]|弄[好完]|同意|不行|不合格|到位|[已完]"
-    "|延到|能(?!参加|[来去])"
+    "|延到|能(?!参加|[来去赶回到])"
 )
 """Behind 3号 these words make it an item, no day."""
 
@@ -63,7 +63,7 @@ _DATES = phrase(
     re.VERBOSE,
 )
 
-_TWO_DAYS = phrase(rf"({DAY})[ ]?([（(]?)[ ]?({DAY})([）)]?)")
+_TWO_DAYS = phrase(rf"({DAY})(?:[ ]|，?[那这]个|是(?={DAY}，))?([（(]?)[ ]?({DAY})([）)]?)")
 _THAT_DAY = phrase(f"({DAY})([^{DAY[1:-1]}]*)({DAY})")
 _HELD_INSTEAD = phrase(
     f"({DAY})([^{DAY[1:-1]}]{{0,24}}(?:实际上?|其实|[挪改推延调]到|提前到)是?)({DAY})(?=[^，。 ]{{0,2}}[学开上搞]的)"

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from bot.language.choice.offering import CARDS, shall_i
 from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marking.said import Said
+from bot.language.phrase import phrase
 from bot.language.pruning.slips import has_a_pair
 from bot.language.pruning.standing import Read
 from bot.language.slots.lengths import in_all
@@ -24,6 +25,7 @@ SURELY = 0.2
 """So much, to be taken where that risks much."""
 DOUBTFUL = 0.1
 """Nor is it written at once where so much speaks for its being misread, though no cut is better."""
+_WANTS_A_REMINDER = phrase("到时候?提醒我")
 
 
 class Abridged(NamedTuple):
@@ -83,6 +85,8 @@ def _tried(message: Wordy, parts: cutting.Parts, read: Read) -> Iterator[Abridge
 def _may_replace(message: Wordy, cut: Cut, anew: Understanding) -> bool:
     """No guess does. A question has no card to show a mistake, so it must be one that the whole plainly asked."""
     as_said = message.read
+    if _WANTS_A_REMINDER.search(message.left_out(cut)) and not cut.moves:
+        return False  # no intent stands for that, so it would not be missed
     if _deeds(anew):
         is_told_apart = as_said.turned and len(as_said.readings) > len(anew.readings)
         return not is_told_apart and (anew.asked is None or not anew.asked.choices)

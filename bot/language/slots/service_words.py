@@ -7,7 +7,7 @@ from bot.language.slots.activities import A_SERVICE
 
 _IS_CALLED = phrase("主题|内容|题目|项目|《")
 _IS_TALK = phrase(
-    "^没(?!收)|没(?:[去来定]|参加)|不是|^号|^第次|^志愿$|[顶替][他她]|都要|[上下]周|不知道|加.?分|算不算"
+    "^没(?!收)|没(?:[去来定]|参加)|不是|^号|^第次|^志愿$|[顶替][他她]|都要|[上下]周|不知道|加.?分|算不算|^.{2,3}说$|^回来|自学"
 )
 _HALF_A_VERB = phrase("(?<=[区院村校口站])[去干搞做]$")
 _REST_OF_ITS_KIND = phrase("^愿服务")

@@ -39,6 +39,7 @@ def application(said: Said) -> list[Reading]:
 
 
 def standing(said: Said) -> list[Reading]:
+    said = said.part(_WHAT_FOR.sub("", said.text))
     return [
         reading(
             Intent.QUERY_STANDING,
@@ -51,6 +52,8 @@ def standing(said: Said) -> list[Reading]:
     ]
 
 
+_WHAT_FOR = phrase("，(?:我[要好]?[^，。？]{2,8}用|(?:以便|用于|用来)[^，。？]{2,10})。?$")
+"""我核对台账用 asks for no indicator."""
 _ALL_AND_WHETHER = phrase(
     f"[^，。？{EVENT[1:-1]}]*(?:总分|得分|[少几]分)[^，。？]*[，？](?:主要|都)?扣在哪[^，。？]*[，？](?:有没有|是不是)"
 )

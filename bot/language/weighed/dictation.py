@@ -17,6 +17,10 @@ SHORTEST, AMONG_CLAUSES = 2, 14
 """So many characters a clause has at least; and so many one may have of somebody who does make pauses."""
 _RUN = phrase("[^，。；：！？、~/…（）“”《》 \n]{10,}")
 _WITHIN_A_TITLE = phrase("[“《][^”》]*$")
+_NEVER_HERE = phrase(
+    "·|(?<=·)|(?<=(..))不\\1|(?<=内容|主题|题目|议题|地点)就?是|(?<=请假)(?:日期|时间|事由|原因|情况|人数|名单|记录)"
+)
+"""Within a date; within 通过不通过; between a label and its 是; within 请假日期."""
 _WINDOWS = ((1, 0), (2, 0), (3, 0), (0, 1), (0, 2), (0, 3), (1, 1), (2, 1), (1, 2))
 """So many characters before and behind a place are looked at together."""
 
@@ -30,8 +34,7 @@ def _pauses(text: str) -> list[int]:
     """Of two that are too near each other the likelier."""
     chosen: list[int] = []
     for _, at in sorted((one for one in _weighed(text) if one[0] > PLAINLY), reverse=True):
-        is_within_a_date = "·" in text[at - 1 : at + 1]
-        if not is_within_a_date and all(abs(at - other) >= SHORTEST for other in chosen):
+        if not _NEVER_HERE.match(text, at) and all(abs(at - other) >= SHORTEST for other in chosen):
             chosen.append(at)
     return chosen
 

@@ -67,6 +67,7 @@ PARTIES = (
 _ONES_OWN = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY, Intent.MAKE_UP, Intent.LOG_ACTIVITY})
 _SOMEBODY_ELSE_DOES = phrase(
     f"(?:^(?:我家?的?|俺家?)?|[陪给])(?:{KIN})[^，。 我睡完了]{{0,10}}(?:补[课习完上了]|学了|志愿|签到|打卡|报到|开.{{0,4}}会)"
+    f"|^(?:我家?的?|俺家?)?(?:{KIN})[^，。 我俺陪带和跟让叫拉睡完了]{{0,12}}[做干]了[^，。 ]{{0,6}}志愿"
 )
 _WITH_SOMEBODY_ELSE = phrase(f"(?:[跟和找与催]|提醒|通知)(?:一?下|那个?|[我俺]家?)?(?:{KIN}|{PARTIES})")
 _OF_THE_COURT = phrase("审限|举证|执行异议|管辖|承办人|合同|用印|标的|取保|诉讼费|本院认为|工单|等保")

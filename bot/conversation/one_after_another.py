@@ -1,0 +1,166 @@
+"""Sentences that are each a matter by themselves do together what they do one after the other [decision 211].
+
+Each is answered on trial, as if it were all that he had said. Where the whole comes to something else, they go onto one card.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from functools import cache, partial
+from typing import Protocol
+
+from bot.chat import Reply
+from bot.conversation.asked_along import THEN
+from bot.conversation.handling import shown_again
+from bot.conversation.hearing import Heard, Listener, MustWrite, is_typed_to_us
+from bot.conversation.joining import joined
+from bot.conversation.router import Message
+from bot.conversation.second_try import Tried, tried
+from bot.language.context import how_it_went, sentences
+from bot.language.context.sentences import Sentence, Width
+from bot.language.intents import (
+    WRITES,
+    Intent,
+    Reading,
+    Settles,
+    Sure,
+    Understanding,
+    Waiting,
+)
+from bot.language.marking.said import Said
+from bot.store.work import Work
+
+
+@dataclass(frozen=True, slots=True)
+class Answered:
+    """Some `words`, and the `card` or the `reply` that they get alone."""
+
+    words: str
+    sentence: Sentence
+    card: tuple[Reading, ...]
+    reply: Reply
+
+
+class Alone(Protocol):
+    """Answers what is heard as a message of its own, and writes nothing of it without a card."""
+
+    def __call__(self, heard: Heard, work: Work) -> Reply: ...
+
+
+class OneAfterAnother:
+    def __init__(self, message: Message, whole: Heard, listener: Listener, alone: Alone, work: Work) -> None:
+        self._message, self._whole, self._alone, self._work = message, whole, alone, work
+        self._typed = whole.incoming.text
+        self._joints = sentences.joints(self._typed)
+        self._heard = cache(lambda words: listener.hear(replace(whole.incoming, text=words), whole.roster))
+        self._from, self._matter = cache(self._matters_from), cache(self._as_a_matter)
+
+    def answered(self, *, may_write: bool) -> Reply | None:
+        """None where the usual answer is right.
+
+        Raises:
+            MustWrite: it seemed only to ask one thing, and a sentence of it is read as another.
+        """
+        if not may_write:
+            known = {Intent.OTHER, *(one.intent for one in self._whole.sense.understanding.readings)}
+            each = (self._read(self._words(at, at + 1)) for at in range(len(self._joints) - 1))
+            if any(one.intent not in known for read in each for one in read.readings):
+                raise MustWrite
+            return None
+        matters = self._from(0)
+        if not any(one.card for one in matters) or not self._falls_short(matters):
+            return None
+        replies = [self._alone(self._heard(one.words), self._work) for one in matters if not one.card]
+        deeds = [deed for one in matters for deed in one.card]
+        return joined([*replies, *([shown_again(self._message, deeds, self._work)] if deeds else [])])
+
+    def _falls_short(self, matters: Sequence[Answered]) -> bool:
+        """Whether the usual answer loses a deed, or passes over a question."""
+        usual = self._on_trial(self._typed)
+        shown = usual.waits if how_it_went.is_a_card(usual.reply.text) else ()
+        deeds = [deed for one in matters for deed in one.card]
+        is_put_off = any(one.intent not in WRITES or THEN in one.slots for one in shown)
+        asks = not all(one.card for one in matters)
+        is_passed_over = asks and not is_put_off and how_it_went.is_only_a_card(usual.reply.text)
+        return not usual.wrote and (is_passed_over or sentences.has_lost_something(deeds, shown))
+
+    def _matters_from(self, first: int) -> tuple[Answered, ...]:
+        """As many as there are from that joint to the end."""
+        last = len(self._joints) - 1
+        ways = [
+            (self._rank(at, rest), (one, *rest))
+            for at in range(first + 1, last)
+            if (rest := self._from(at)) and (one := self._matter(first, at))
+            if self._are_apart(one, rest[0], self._joints[at].width)
+        ]
+        if ways:
+            return max(ways, key=lambda way: way[0])[1]
+        only = self._matter(first, last) if first else None
+        return (only,) if only is not None else ()
+
+    def _rank(self, at: int, rest: Sequence[Answered]) -> tuple[int, Width, bool, int]:
+        """A remark between two goes with the one before it, unless it opens the next."""
+        opens_it = sentences.opens_a_matter(rest[0].sentence.said)
+        return len(rest), self._joints[at].width, opens_it, -at if opens_it else at
+
+    def _are_apart(self, one: Answered, following: Answered, width: Width) -> bool:
+        message = self._message
+        if not sentences.stands_apart(one.sentence, following.sentence, width):
+            return False
+        only_asks = width is Width.STOP and WRITES.isdisjoint(following.sentence.intents)
+        if not one.card or following.sentence.is_for_himself or only_asks or width is Width.TURN:
+            return True
+        return (
+            message.reader.settle(following.words, message.sender, message.at, Waiting(one.card)).how
+            is Settles.NEW
+        )
+
+    def _as_a_matter(self, first: int, last: int) -> Answered | None:
+        """It gets a card; or it is plainly read, and answered or refused."""
+        words = self._words(first, last)
+        said, read = self._marked(words), self._read(words)
+        if not sentences.may_be_a_matter(said, read.readings):
+            return None
+        found = self._on_trial(words)
+        if found.wrote or (found.is_poor and not found.is_refused):
+            return None
+        if found.waits:
+            sentence = Sentence(said, found.waits)
+            is_one = how_it_went.is_a_card(found.reply.text) and sentences.is_a_deed(sentence, read.readings)
+            return Answered(words, sentence, found.waits, found.reply) if is_one else None
+        is_plain = (
+            read.asked is None and read.sure is Sure.QUITE and read.readings[0].intent is not Intent.OTHER
+        )
+        asks = read.readings[0].intent not in WRITES and said.in_its_mood().asks
+        is_meant = asks or self._stands_out(first, last)
+        return (
+            Answered(words, Sentence(said, read.readings), (), found.reply) if is_plain and is_meant else None
+        )
+
+    def _stands_out(self, first: int, last: int) -> bool:
+        """With 另外 on one side of it, 志愿时长 is asked for, and a deed that is refused was meant."""
+        return Width.TURN in (self._joints[first].width, self._joints[last].width)
+
+    def _words(self, first: int, last: int) -> str:
+        begins = self._joints[first].begins
+        words = self._typed[begins : self._joints[last].ends]
+        return (
+            sentences.in_full(self._marked(self._typed[:begins]), self._marked(words)) if first else ""
+        ) or words
+
+    def _on_trial(self, words: str) -> Tried:
+        with self._work.savepoint(keep=False):
+            return tried(self._message, partial(self._alone, self._heard(words), self._work), self._work)
+
+    def _marked(self, words: str) -> Said:
+        return self._message.reader.marked(words, self._message.sender, self._message.at)
+
+    def _read(self, words: str) -> Understanding:
+        return self._heard(words).sense.understanding
+
+
+def may_be_several(heard: Heard, work: Work) -> bool:
+    """Typed to us alone, while nothing waits."""
+    incoming = heard.incoming
+    if incoming.quoted or incoming.attachment or not sentences.joints(incoming.text):
+        return False
+    return is_typed_to_us(incoming, heard.sense.understanding) and not work.pending.get(str(incoming.address))
