@@ -76,9 +76,15 @@ class AskedAlong:
         if self._is_passed_on() or not _has_done_it(deed):
             raise Unwanted
         is_put_right = usual.wrote and not deed.wrote and self.halves.goes_on_behind
-        if deed.reply.text == usual.reply.text or self._is_on_the_card(usual) or is_put_right:
+        has_swallowed_it = self.halves.is_a_lookup and deed.reply.text not in usual.reply.text
+        if (
+            deed.reply.text == usual.reply.text
+            or self._is_on_the_card(usual)
+            or is_put_right
+            or has_swallowed_it
+        ):
             return self._with_its_answer(deed.reply) or self._left_open(deed.reply)
-        leans = len(self._wordings()) > 1
+        leans = len(self._wordings()) > 1 or (self.halves.is_a_lookup and usual.reply.document is None)
         may_be_better = leans or replies.holds_a_doubt(usual.reply.text) or self._is_out_of_date(usual.reply)
         is_the_same = deed.reply.text in usual.reply.text
         both = self._with_its_answer(deed.reply, must_be_sure=True) if is_the_same and may_be_better else None
@@ -167,6 +173,8 @@ class AskedAlong:
         return next(sure, None if must_be_sure else next(unsure, None))
 
     def _wordings(self) -> list[str]:
+        if self.halves.is_a_lookup:
+            return [self.halves.asked]
         reader, sender, at = self.message.reader, self.message.sender, self.message.at
         asked, told = (reader.marked(one, sender, at) for one in (self.halves.asked, self.halves.told))
         return in_full(asked, told, reader.closely(self.halves.told, sender, at).readings[0])

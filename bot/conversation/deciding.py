@@ -124,8 +124,8 @@ def of_a_decision(
 
 
 def _may_be_one(message: Message, first: Reading, understanding: Understanding) -> bool:
-    elsewhere = "event" in first.slots or message.says(Cue.LEAVE)
-    return first.intent in _MAY_DECIDE and not elsewhere and not _is_complete(first, understanding)
+    is_open = message.says(ProblemCue.HAS_LOOKED) or not _is_complete(first, understanding)
+    return first.intent in _MAY_DECIDE and is_open and not ("event" in first.slots or message.says(Cue.LEAVE))
 
 
 def _would_move_a_term(message: Message, first: Reading, said: Said) -> bool:

@@ -50,7 +50,7 @@ def of_the_listed(message: Message, as_usual: AsUsual, work: Work) -> tuple[Part
         work.cases.of_branch(message.sender.branch) if is_his_own(message) and message.sender.offices else []
     )
     cases = {one.item.number: one for one in filter(ours(message), theirs)}
-    if not cases:
+    if not cases or message.slots.get("what") == "remind_me":
         return ()
     words, shown = clean(message.text), work.cases.shown(str(message.address), message.at - FRESH)
     has_the_list = (

@@ -9,13 +9,14 @@ from functools import cache, partial
 from typing import Protocol
 
 from bot.chat import Reply
+from bot.conversation import each_answer
 from bot.conversation.asked_along import THEN
 from bot.conversation.handling import shown_again
 from bot.conversation.hearing import Heard, Listener, MustWrite, is_typed_to_us
 from bot.conversation.joining import joined
 from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, tried
-from bot.language.context import how_it_went, sentences
+from bot.language.context import how_it_went, sentences, several_asked
 from bot.language.context.sentences import Sentence, Width
 from bot.language.intents import (
     WRITES,
@@ -60,18 +61,35 @@ class OneAfterAnother:
         Raises:
             MustWrite: it seemed only to ask one thing, and a sentence of it is read as another.
         """
+        questions = self._questions()
+        if not may_write and questions:
+            raise MustWrite
+        if questions and (
+            each := each_answer.answered(self._message, self._typed, questions, self._says, self._work)
+        ):
+            return each
+        if not self._joints:
+            return None
         if not may_write:
             known = {Intent.OTHER, *(one.intent for one in self._whole.sense.understanding.readings)}
-            each = (self._read(self._words(at, at + 1)) for at in range(len(self._joints) - 1))
-            if any(one.intent not in known for read in each for one in read.readings):
+            alone = (self._read(self._words(at, at + 1)) for at in range(len(self._joints) - 1))
+            if any(one.intent not in known for read in alone for one in read.readings):
                 raise MustWrite
             return None
         matters = self._from(0)
         if not any(one.card for one in matters) or not self._falls_short(matters):
             return None
-        replies = [self._alone(self._heard(one.words), self._work) for one in matters if not one.card]
+        replies = [self._says(one.words) for one in matters if not one.card]
         deeds = [deed for one in matters for deed in one.card]
         return joined([*replies, *([shown_again(self._message, deeds, self._work)] if deeds else [])])
+
+    def _questions(self) -> list[str]:
+        if not several_asked.may_be_several(self._typed):
+            return _as_catchwords(self._whole)
+        return several_asked.questions(self._marked(self._typed), self._typed)
+
+    def _says(self, words: str) -> Reply:
+        return self._alone(self._heard(words), self._work)
 
     def _falls_short(self, matters: Sequence[Answered]) -> bool:
         """Whether the usual answer loses a deed, or passes over a question."""
@@ -109,7 +127,7 @@ class OneAfterAnother:
         only_asks = width is Width.STOP and WRITES.isdisjoint(following.sentence.intents)
         if not one.card or following.sentence.is_for_himself or only_asks or width is Width.TURN:
             return True
-        return (
+        return sentences.are_two_meetings(one.sentence, following.sentence) or (
             message.reader.settle(following.words, message.sender, message.at, Waiting(one.card)).how
             is Settles.NEW
         )
@@ -149,7 +167,7 @@ class OneAfterAnother:
 
     def _on_trial(self, words: str) -> Tried:
         with self._work.savepoint(keep=False):
-            return tried(self._message, partial(self._alone, self._heard(words), self._work), self._work)
+            return tried(self._message, partial(self._says, words), self._work)
 
     def _marked(self, words: str) -> Said:
         return self._message.reader.marked(words, self._message.sender, self._message.at)
@@ -158,9 +176,21 @@ class OneAfterAnother:
         return self._heard(words).sense.understanding
 
 
+def _as_catchwords(heard: Heard) -> list[str]:
+    """请假结果: their one question, where the reader has none."""
+    read = heard.sense.understanding
+    is_known = read.asked is None and read.sure is Sure.QUITE and read.readings[0].intent is not Intent.OTHER
+    return [] if is_known or heard.speaker is None else several_asked.one_question(heard.text, heard.speaker)
+
+
 def may_be_several(heard: Heard, work: Work) -> bool:
     """Typed to us alone, while nothing waits."""
     incoming = heard.incoming
-    if incoming.quoted or incoming.attachment or not sentences.joints(incoming.text):
+    has_parts = (
+        sentences.joints(incoming.text)
+        or several_asked.may_be_several(incoming.text)
+        or _as_catchwords(heard)
+    )
+    if incoming.quoted or incoming.attachment or not has_parts:
         return False
     return is_typed_to_us(incoming, heard.sense.understanding) and not work.pending.get(str(incoming.address))

@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from datetime import date
 from functools import partial
 
-from bot import wording
 from bot.conversation import waiting
 from bot.conversation.in_a_few_words import has_acted, on_a_card
 from bot.conversation.last_exchange import last_exchange
@@ -15,6 +14,7 @@ from bot.conversation.record_named import RECORDS
 from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry, Tried
 from bot.domain.activity import Event, Leave
+from bot.language.context import how_it_went
 from bot.language.context.days_wanted import days_wanted, gives_it_up
 from bot.language.intents import Intent, Reading
 from bot.language.marking import away
@@ -108,7 +108,7 @@ def _difference(in_hand: Sequence[DayOff], wanted: Sequence[date], why: str | No
 
 def _falls_short(new: set[date], gone: set[date], stay: set[date], usual: Tried) -> bool:
     """It has not all the `new` days, still shows one that is `gone`, or withdraws one that is to `stay`."""
-    named = {one for one in new | stay if wording.day(one).partition("（")[0] in usual.reply.text}
+    named = {one for one in new | stay if how_it_went.names_the_day(usual.reply.text, one)}
     if named & stay and any(one.intent is Intent.REVOKE for one in usual.waits):
         return True
     shown = {one.slots.get("date") for one in usual.waits if one.intent is Intent.LEAVE}

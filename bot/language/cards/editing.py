@@ -53,7 +53,14 @@ def edited(said: Said, waiting: Waiting, by_rules: Sequence[Reading]) -> tuple[R
     each = (Reading(one.shown.intent, _edited(one)) for one in scenes(said, waiting, by_rules))
     now = tuple(each)
     in_vain = now == tuple(waiting.readings) and _IS_WRONG.match(said.words) is not None
-    return tuple(by_rules) if not now or in_vain else now
+    is_emptied = any(
+        _tells_who_came(one) > _tells_who_came(its) for one, its in zip(by_rules, now, strict=False)
+    )
+    return tuple(by_rules) if not now or in_vain or is_emptied else now
+
+
+def _tells_who_came(one: Reading) -> bool:
+    return one.intent is Intent.LOG_MEETING and ("present" in one.slots or roll.how_many_away(one.slots) > 0)
 
 
 _IS_WRONG = phrase("不对|错了")

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from bot.domain.activity import EVENT_NAMES, Event
+from bot.language.context import headings
 from bot.language.intents import Intent, Reading
 from bot.language.marking import mood
 from bot.language.marking.marks import BRANCH, EVENT, ITEM
@@ -45,7 +46,7 @@ _OF_THE_ENTRY = phrase(
 _IS_THE_TOPIC = phrase(
     ".{0,5}(?:讨论|研究|围绕|商量|分析|交流|部署|强调|[议谈讲说聊]了(?![吗没])|[主议]题[是：为“]|题目[是：为叫“]|[讲学]的是|学习?了)|[“《]|如何|怎样|为什么要|看看"
 )
-_TELLS = phrase("[了过完假到齐好改开定记报批退]|参加|同意|取消|问题|发现|申请")
+_TELLS = phrase("[了过完假到齐好改开定记报批退]|参加|同意|取消|问题|发现|申请|提醒我|自学")
 _IN_SO_MANY_WORDS = {
     Intent.NOTIFY: phrase("^(?!.*(?:不用|[催醒知]过)).{0,7}(?:转告|通知|提醒|催|[跟和].{2,5}说一?声)"),
     Intent.OBJECT_ITEM: phrase("异议|复核"),
@@ -54,6 +55,9 @@ _IN_SO_MANY_WORDS = {
     Intent.PLAN_MEETING: phrase("[点:]|预告|[安排定]"),
     Intent.ADD_FINDING: phrase("问题|[记录]上|记一?[下个]|录入|发现|查出"),
 }
+_HAS_WORDS_FOR_OTHERS = phrase("通知|提醒|转告|告诉|[退打]回|不同意|说一?声")
+_IS_TO_US = phrase(f"^(?:{_JOINT.pattern}|先)|[发给帮诉]我|发过来|[查看]一?下我")
+_ASKS_FOR_A_LIST = phrase("..的(?:支部|问题)?还?有哪些$")
 _THEY = phrase("[他她]们(?:支部)?")
 _OF_POINTS = phrase("(?<!扣)[几得]分|(?<!扣)多少分")
 _OF_MANY = phrase("全院|各|哪些|哪[几个]|还有|[我咱]|排名|导|待办")
@@ -73,12 +77,14 @@ class Halves(NamedTuple):
     """`is_set_off`: by a word like 另外, so that the question is no part of the other's own words.
 
     `goes_on_behind`: he tells on behind the question, and may there put right what he told before it.
+    `is_a_lookup`: it is for us beyond doubt, and `asked` is its plain question.
     """
 
     told: str
     asked: str
     is_set_off: bool
     goes_on_behind: bool
+    is_a_lookup: bool = False
 
     @property
     def plainly_asks(self) -> bool:
@@ -104,6 +110,7 @@ def halves(said: Said) -> Iterator[Halves]:
     if ("问题：" in said.words or "八有，" in said.words) and not _JOINT.search(said.words):
         return  # whatever follows is part of it
     clauses = _CLAUSE.findall(said.marks.plain(with_its_pauses(said).text))
+    yield from _with_a_lookup(said, _CLAUSE.findall(said.words))
     asking = [at for at, one in enumerate(clauses) if _asks(one)]
     if not asking or len(asking) > 2 or asking[-1] - asking[0] > 1:
         return
@@ -114,6 +121,21 @@ def halves(said: Said) -> Iterator[Halves]:
             is_set_off = _JOINT.match(asked) is not None
             is_between = first > 0 and asking[-1] < len(clauses) - 1
             yield Halves(told, _LEADS_IN.sub("", asked, 1).rstrip("，。； \n"), is_set_off, is_between)
+
+
+def _with_a_lookup(said: Said, clauses: Sequence[str]) -> Iterator[Halves]:
+    """…，学时也查下. Behind words for others, 看看整改情况 may be more of them [decision 214]."""
+    for at in (len(clauses) - 1, 0) if len(clauses) > 1 else ():
+        words, told = clauses[at].rstrip("，。；？！ \n"), "".join([*clauses[:at], *clauses[at + 1 :]])
+        is_set_off = not at or _IS_TO_US.search(words) or clauses[at - 1].endswith("。")
+        wants_it = headings.WANTS_IT.search(words) and (is_set_off or not _HAS_WORDS_FOR_OTHERS.search(told))
+        if not (wants_it or _ASKS_FOR_A_LIST.search(words)):
+            continue
+        asked = headings.as_its_question(_LEADS_IN.sub("", words, 1), said.speaker, is_his=False)
+        if asked and not mood.supposes(told):
+            yield Halves(
+                _without_a_joint(told), asked, is_set_off=True, goes_on_behind=False, is_a_lookup=True
+            )
 
 
 def _asks(clause: str) -> bool:

@@ -1,5 +1,7 @@
 """How a message has fared, as its answer tells [decision 115]."""
 
+from datetime import date
+
 from bot.language.context.replies import has_sent, is_at_a_loss, without_examples
 from bot.language.phrase import phrase
 
@@ -70,6 +72,10 @@ _MISSES_ITS_POINT = phrase("好的。|没有找到|请问(?:要改成什么|和�
 def has_missed_its_point(shown: str) -> bool:
     """Of a few words that were said of the deed before them."""
     return _MISSES_ITS_POINT.match(shown) is not None
+
+
+def names_the_day(shown: str, day: date) -> bool:
+    return f"{day.month}月{day.day}日" in shown
 
 
 def is_a_card(shown: str) -> bool:

@@ -23,7 +23,7 @@ _PAUSE = "[，,。；;！!？?\n ~～✅]"
 _COUNTS = "[0-9一两二三四五六七八九十几那这的]+(?:[个位人名条项组次份本]|的)|的|那|俩|仨"
 _TURN = (
     f"另外(?!{_COUNTS})还?有?(?:一?[个件]事儿?)?|(?<={_PAUSE})(?:[哎哦啊]?对了|至于|再就是|此外|再有|再一个|另(?![一外有行]|{_COUNTS})"
-    "|还有(?:就是|一?[个件]事儿?|(?=[，,：:])))|(?<![你也想还就])(?:顺便|[顺捎]带着?)"
+    "|还有(?:就是|一?[个件]事儿?|(?=[，,：:我咱])))|(?<![你也想还就])(?:顺便|[顺捎]带着?)"
 )
 _SEAM = phrase(f"{_PAUSE}*(?P<turn>{_TURN})[，,：: ]*|[。；;！!？?\n]{_PAUSE}*")
 _A_LIST = phrase("1[.、．](?![0-9])")
@@ -103,7 +103,7 @@ def may_be_a_matter(said: Said, read: Sequence[Reading]) -> bool:
     return any(one.intent is not Intent.OTHER for one in read) or said.has(ANY_MARK)
 
 
-_THAT_DAY = phrase("^(?:同一天|同日|当天|当日|那天)")
+_THAT_DAY = phrase("^(?:同一天|同日|当天|当日|那天|当(?=晚))")
 _HE = phrase(f"(?<!其)[他她](?![们俩]|{KIN}|[爸妈家])")
 
 
@@ -201,7 +201,7 @@ def stands_apart(first: Sentence, second: Sentence, width: Width) -> bool:
         return False
     if _has_words_for_others(first):
         is_for_us = bool(second.intents & _ONLY_FOR_US) and (turns or "：" not in first.said.words)
-        return second.is_for_himself or is_for_us
+        return second.is_for_himself or is_for_us or _is_his_own_leave(second)
     if _is_more_of_it(first, second) or not _subjects(first).isdisjoint(_subjects(second)):
         return False
     return turns or not (
@@ -220,8 +220,13 @@ def _is_whole_behind_a_comma(first: Sentence, second: Sentence) -> bool:
         is_named
         and both <= WRITES - _NEVER_BEHIND_A_COMMA
         and not any(one <= both for one in _ARE_ONE)
-        and not _has_words_for_others(first)
+        and (second.is_for_himself or not _has_words_for_others(first))
     )
+
+
+def _is_his_own_leave(sentence: Sentence) -> bool:
+    """我自己… is no longer said to the others."""
+    return sentence.intents == {_I.LEAVE} and sentence.said.words.startswith(("我自己", "我本人"))
 
 
 def opens_a_matter(said: Said) -> bool:
@@ -238,7 +243,15 @@ def _are_of_one_kind(first: Sentence, second: Sentence) -> bool:
     """Those are a list, in which one row leans on another; so are two questions, and steps in two problems."""
     are_steps = all("item" in one.slots or one.intent in _STEPS for one in (*first.deeds, *second.deeds))
     is_the_same = bool(first.intents & second.intents) and first.is_for_himself == second.is_for_himself
+    is_the_same = is_the_same and not are_two_meetings(first, second)
     return are_steps or is_the_same or WRITES.isdisjoint(first.intents | second.intents)
+
+
+def are_two_meetings(first: Sentence, second: Sentence) -> bool:
+    """Each with its own kind and its own roll."""
+    both = (*first.deeds, *second.deeds)
+    are_whole = all(one.intent is _I.LOG_MEETING and "present" in one.slots for one in both)
+    return are_whole and len({one.slots.get("event") for one in both}) == len(both)
 
 
 def _is_more_of_it(first: Sentence, second: Sentence) -> bool:

@@ -47,6 +47,7 @@ class ProblemCue(Shade):
     LABEL_OF_A_PROBLEM = r"^\d{1,4}号 "
     """As it stands on a button: 2号 主题党日没签到表."""
     THE_PROBLEM_STANDS = "^(?!.*(?:异议(?:属实|成立)|同意|采纳|所提)).*(?:问题[是都]?(?:属实|成立)|不能撤销)"
+    HAS_LOOKED = "^我?[看查]下来"
     CLOSES_IT = "(?<![撤注取])销[了号掉]"
     APPLIES_AND_ASKS = "^(?!.*(?:如果|要是|假如|的话|想))[^，。？]*申请延[^，。？吗]*[，。 ]"
     WHO_VERIFIES = "(?s)验收.*谁|谁.*验收"
