@@ -25,6 +25,8 @@ _ARE_WEIGHED = frozenset(
     }
 )  # fmt: skip
 """Words for others, a fault and a correction may be about anything."""
+_HIS_DOINGS, OF_HIS_DOINGS = frozenset({Intent.LOG_STUDY, Intent.LOG_TALK, Intent.LOG_ACTIVITY}), 0.65
+"""They are told with chatter, and a card too many costs less than one that is withheld."""
 
 
 class WholeTurn(Protocol):
@@ -47,7 +49,8 @@ def unless_it_is(message: Message, answer: WholeTurn, work: Work) -> Reply:
         return answer(is_pieced=False)
     may_go_on = work.inbox.last_answer(str(message.address), message.at - JUST_BEFORE) is not None
     needs_more = may_go_on or not has_acted(usual)
-    is_sure = weight > (earnest.BEYOND_DOUBT if needs_more else earnest.SURELY)
+    enough = OF_HIS_DOINGS if all(one.intent in _HIS_DOINGS for one in deeds) else earnest.SURELY
+    is_sure = weight > (earnest.BEYOND_DOUBT if needs_more else enough)
     return NOTHING_DONE if is_sure else answer(is_pieced=usual.wrote)
 
 

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from functools import partial
 
+from bot.affairs import leave
 from bot.conversation import waiting
 from bot.conversation.in_a_few_words import has_acted, on_a_card
 from bot.conversation.last_exchange import last_exchange
@@ -44,6 +45,8 @@ def second_try(message: Message, waits: Pending | None, work: Work) -> list[Seco
     if wanted is None:
         card = _withdrawn([one.id for one in written]) if gives_it_up(said) else []
     else:
+        held = {one.on for one in in_hand}
+        wanted = [day for day in wanted if day in held or not leave.standing(work, message.sender, day, day)]
         card = _difference(in_hand, wanted, away.reason(said.words))
     new = set(wanted or ()) - {one.on for one in in_hand}
     gone = {one.on for one in in_hand if waits} - set(wanted or ())

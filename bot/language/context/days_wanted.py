@@ -115,6 +115,9 @@ def _days(said: Said, clause: str, in_hand: Sequence[date]) -> Iterator[date | N
         yield _day(said, said.marks.value(mark), in_hand)
     for mark in () if re.search(DAY, clause) else re.findall(PERIOD, clause):
         first, last = said.marks.value(mark).span(said.today, Tense.FUTURE)
+        if (held := [one for one in in_hand if first <= one <= last]) and "那" in clause:
+            yield from held  # 一月那个
+            continue
         yield from filter(
             None,
             (_if_a_study(said, first + timedelta(days=n)) for n in range(min((last - first).days, 31) + 1)),

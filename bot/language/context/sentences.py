@@ -22,8 +22,8 @@ LONGEST, SHORTEST, MOST_JOINTS = 140, 4, 5
 _PAUSE = "[，,。；;！!？?\n ~～✅]"
 _COUNTS = "[0-9一两二三四五六七八九十几那这的]+(?:[个位人名条项组次份本]|的)|的|那|俩|仨"
 _TURN = (
-    f"另外(?!{_COUNTS})还?有?(?:一?[个件]事儿?)?|(?<={_PAUSE})(?:[哎哦啊]?对了|至于|再就是|此外|再有|再一个|另(?![一外有行]|{_COUNTS})"
-    "|还有(?:就是|一?[个件]事儿?|(?=[，,：:我咱])))|(?<![你也想还就])(?:顺便|[顺捎]带着?)"
+    f"另外(?!{_COUNTS})还?有?(?:一?[个件]事儿?)?|(?<={_PAUSE})(?:[哎哦啊]?对了|至于|再就是|此外|再有|再一个|同时(?=告诉|通知)|另(?![一外有行]|{_COUNTS})"
+    "|还有(?:就是|一?[个件]事儿?|(?=[，,：:我咱])))|然后(?=[^，。]{2,10}提醒我)|(?<![你也想还就])(?:顺便|[顺捎]带着?)"
 )
 _SEAM = phrase(f"{_PAUSE}*(?P<turn>{_TURN})[，,：: ]*|[。；;！!？?\n]{_PAUSE}*")
 _A_LIST = phrase("1[.、．](?![0-9])")
@@ -31,10 +31,11 @@ _LABEL = phrase("[一-鿿][：:]")
 _QUOTED = phrase("《[^》]*》|“[^”]*”|（[^）]*）")
 
 
-_POINT = phrase(f"{_PAUSE}*(?:[①-⑤]|(?<![^{_PAUSE[1:-1]}])[（(]?[1-5][）)])[，、. ]*")
+_IN_CHARACTERS = "^(?:[两三]件事[：:，])?一、(?![二三四])|(?<=[；;。])[二三]、"
+_POINT = phrase(f"{_PAUSE}*(?:[①-⑤]|{_IN_CHARACTERS}|(?<![^{_PAUSE[1:-1]}])[（(]?[1-5][）)])[，、. ]*")
 _COMMA = phrase("[，, ]+(?:倒是)?|[、+＋]|并且?")
 _KINDS = (
-    "自己?学",
+    "自己?学|(?<!补)学了[0-9半一两]",
     "补[学了完齐上]|已补(?!签)",
     "谈[心话了过]",
     "志愿|义工",
@@ -189,6 +190,7 @@ _ARE_ONE = (
     *({_I.LEAVE, one} for one in (_I.MAKE_UP, _I.PLAN_MEETING, _I.LOG_MEETING)),
 )  # fmt: skip
 _ITS_SUBJECT = phrase(f"{DAY}|{PERIOD}|{ITEM}|{NAME}|{BRANCH}|{EVENT}")
+_OF_THE_CHANGE = phrase(f"{EVENT}|[会改来到跑]|时间|地点|准时|参加|取消|不开|另行|再[定说]|[他她]们")
 _WHEN = phrase(f"{DAY}|{PERIOD}|刚才?|今[早晚晨]")
 
 
@@ -260,6 +262,12 @@ def _is_more_of_it(first: Sentence, second: Sentence) -> bool:
         return True
     if _I.AMEND in second.intents:
         return not second.said.has(_WHEN)
+    if (
+        _I.PLAN_MEETING not in first.intents
+        and _has_words_for_others(second)
+        and not second.said.has(_OF_THE_CHANGE)
+    ):
+        return False
     return bool(first.intents & _OF_PLANS) and _I.NOTIFY in second.intents and not second.is_for_himself
 
 
