@@ -25,6 +25,9 @@ from bot.store.work import Work
 
 routes = Router()
 
+LONGEST_DAY = 14 * 60
+"""More minutes of study than these are a slip."""
+
 
 @routes.on(Intent.LOG_STUDY, title="登记学习", examples=("周五学习日已参加", "上周五下午学了两小时民法典"))
 def log_study(message: Message, work: Work) -> Reply | Question:
@@ -32,6 +35,10 @@ def log_study(message: Message, work: Work) -> Reply | Question:
     is_a_sum = message.particulars.is_of_several_times or message.says(DeedCue.HOURS_OF_SEVERAL_DAYS)
     if is_a_sum and not message.confirmed:
         return Reply("还没有登记：自学按天记，请连日子一起说，如“周一自学半小时，周二自学1小时”。")
+    if (minutes := message.slots.get("minutes", 0)) > LONGEST_DAY:
+        return Reply(
+            f"没有登记：一天学了{wording.duration(minutes)}，对不上。请再说一遍，如“今天自学30分钟”；几天的请分开说。"
+        )
     if _was_on_leave(message, work, on):
         return _own_make_up(message, work)
     if (missed := _only_one_owed(message, work, on)) is not None:

@@ -23,7 +23,7 @@ from bot.store.work import Work
 
 def second_tries(message: Message, goes_on: AnswersAlone, work: Work) -> Iterator[SecondTry]:
     """Where nothing waits."""
-    is_his_own = not (message.tap or message.quoted or message.address.chat or message.attachment)
+    is_his_own = message.is_typed_in_private and not message.attachment
     if not is_his_own or message.intent is Intent.REFUSE_SECRET or len(message.text) > in_view.LONGEST:
         return
     said = _marked(message, message.text)

@@ -101,6 +101,9 @@ def of_the_last_deed(
     (now, *_) = settled.readings or (before,)
     if now.intent is not before.intent or now == before or settled.asked is not None:
         return None
+    if "name" in now.slots and len(said.words) > ONLY_A_VALUE and not said.says(Cue.LEAVE):
+        # 值庭的是小王，我是去医院 puts nobody else on leave
+        now = Reading(now.intent, {slot: one for slot, one in now.slots.items() if slot != "name"})
     changed = {slot for slot, value in before.slots.items() if now.slots.get(slot) != value}
     if changed and not said.says(Cue.PUTS_RIGHT):
         return None
@@ -108,6 +111,7 @@ def of_the_last_deed(
         return None  # 那次是12号: nothing of the session at which he has signed in
     whole = Reading(now.intent, {**now.slots, INSTEAD: True})
     is_far_off = own.leave is not None and not _keeps_to_it(said, changed)
+    is_far_off = is_far_off or (own.leave is not None and message.is_pieced)
     if changed and (is_far_off or _loses_much(before, now) or _may_be_of_another(message, said, own, work)):
         whole = shown_in_its_place(now, own)
     if before.intent is Intent.LEAVE and not changed and _is_of_something_else(said, before):

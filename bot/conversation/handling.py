@@ -208,6 +208,7 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
         return instead
     if of_another := instead_of_a_guess(message, understanding, work):
         return of_another
+    understanding = in_doubt.rather_a_card(message, understanding)
     readings, asked = _without_a_yes(understanding.readings) or (message.reading,), understanding.asked
     readings = tuple(
         _told_in(message.text, one) if one.intent is Intent.LOG_TERM else one for one in readings

@@ -8,6 +8,7 @@ from bot.affairs.house import House
 from bot.chat import ENTERED, Incoming
 from bot.conversation import last_question, waiting
 from bot.conversation.deciding import may_decide
+from bot.conversation.known_question import as_a_known_question
 from bot.conversation.router import Message, Router
 from bot.domain.people import Person, Roster
 from bot.language.cards.and_more import yes_first
@@ -41,7 +42,6 @@ from bot.language.context.repeating import likewise
 from bot.language.context.scored_again import may_go_on_scoring
 from bot.language.context.short_questions import whole
 from bot.language.context.short_way import is_bare, speaks_for_itself
-from bot.language.context.subject import catchwords
 from bot.language.context.subject.no_deed import only_wants_to_know
 from bot.language.context.subject.parts import is_a_lookup, is_read_as_another, leaves_something_out
 from bot.language.context.tacked_on import may_have_an_errand
@@ -64,7 +64,6 @@ from bot.language.slots.whose_leave import is_himself
 from bot.language.text.commands import binding
 from bot.language.text.next_question import may_go_on
 from bot.language.text.normalise import clean
-from bot.language.text.same_question import as_it_is_known
 from bot.language.understand import Reader, alike
 
 _SOUND_LIKE_A_TOPIC = frozenset({Intent.QUERY_RULE, Intent.QUERY_CALENDAR})
@@ -153,7 +152,7 @@ class Listener:
         point = (
             point
             if incoming.tap
-            else _as_a_known_question(with_its_subject(point, speaker, roster), speaker, incoming, reader)
+            else as_a_known_question(with_its_subject(point, speaker, roster), speaker, incoming.at, reader)
         )
         typed, text = text * (point != text), point
         if not is_typed_in_private:
@@ -288,18 +287,6 @@ class Listener:
             return False
         routes = [self._router.get(reading) for reading in understanding.readings]
         return bool(routes) and all(route is not None and route.reads for route in routes)
-
-
-def _as_a_known_question(text: str, speaker: Person, incoming: Incoming, reader: Reader) -> str:
-    """What the unit has taught stays as it is."""
-    known, at = as_it_is_known(text, speaker), incoming.at
-    if known != text or not catchwords.may_be_some(text):
-        return known
-    question = catchwords.as_a_question(reader.marked(text, speaker, at))
-    if not question or reader.was_taught(text, speaker, at):
-        return text
-    usual = reader.closely(text, speaker, at)
-    return text if catchwords.is_read_well(text, usual) else question
 
 
 def is_typed_to_us(incoming: Incoming, understanding: Understanding) -> bool:

@@ -61,7 +61,7 @@ class Last:
 def second_tries(
     message: Message, waits: Pending | None, goes_on: AnswersAlone, work: Work
 ) -> list[SecondTry]:
-    if message.tap is not None or message.address.chat or message.quoted:
+    if not message.is_typed_in_private:
         return []
     marked = partial(message.reader.marked, speaker=message.sender, at=message.at)
     told, has_rows = fragment(marked(message.text)), waits is not None and len(waits.readings) > 1
@@ -96,16 +96,26 @@ def second_tries(
 
 
 def _last(message: Message, waits: Pending | None, work: Work) -> Last | None:
+    if waits is None:
+        return done_last(message, work)
+    card = card_in_view(message, waits, work)
+    kinds = {one.intent for one in card}
+    return Last(card[-1], card) if len(kinds) == 1 and kinds <= {*VERBS_OF, *_TERMS_OF_A_STEP} else None
+
+
+def card_in_view(message: Message, waits: Pending, work: Work) -> tuple[Reading, ...]:
+    """What is on it, where the last answer has shown or named it."""
+    answer = work.inbox.last_answer(str(message.address), message.at - FRESH)
+    is_shown_last = answer is not None and (answer[0].card is not None or waiting.is_named(waits, answer[0]))
+    is_in_view = waits.shown and is_shown_last and message.at - waits.asked_at <= FRESH
+    return waiting.waits(waits).readings if is_in_view else ()
+
+
+def done_last(message: Message, work: Work) -> Last | None:
+    """What the last answer was the receipt of."""
     answer = work.inbox.last_answer(str(message.address), message.at - FRESH)
     if answer is None:
         return None
-    if waits is not None:
-        card = waiting.waits(waits).readings
-        is_shown_last = answer[0].card is not None or waiting.is_named(waits, answer[0])
-        is_in_view = waits.shown and is_shown_last and message.at - waits.asked_at <= FRESH
-        kinds = {one.intent for one in card}
-        is_of_one_kind = len(kinds) == 1 and kinds <= {*VERBS_OF, *_TERMS_OF_A_STEP}
-        return Last(card[-1], card) if is_in_view and is_of_one_kind else None
     exchange = last_exchange(message, work)
     own = exchange.own and exchange.entry if exchange is not None else None
     if own and (deed := as_told(own, work) or as_said(own, message) or _of_a_colleague(own, message)):

@@ -4,9 +4,11 @@ from dataclasses import replace
 
 from bot.chat import Reply
 from bot.conversation import waiting
+from bot.conversation.for_others import shown_first
 from bot.conversation.just_said import JUST
 from bot.conversation.router import Message, Route
 from bot.language.choice.labels import label
+from bot.language.choice.spelled_deed import spelled_out_deeds
 from bot.language.context.replies import does_not_know, takes_note
 from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Choice, Intent, Reading, Sure, Understanding
 from bot.store.work import Work
@@ -29,6 +31,14 @@ def offered(message: Message, understanding: Understanding, route: Route | None)
             "没有把握。您是想问……？", (Choice(words, readings=understanding.readings), NONE_OF_THESE)
         ),
     )
+
+
+def rather_a_card(message: Message, understanding: Understanding) -> Understanding:
+    """It takes one tap as the question does, and shows what would be written."""
+    if understanding.asked is None or message.address.chat:
+        return understanding
+    deeds = spelled_out_deeds(message.reader.whole(message.text, message.sender, message.at), understanding)
+    return Understanding(tuple(map(shown_first, deeds))) if deeds else understanding
 
 
 def beside_a_card(message: Message, understanding: Understanding, work: Work) -> Reply | None:

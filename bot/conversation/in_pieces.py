@@ -144,6 +144,7 @@ class Pieces:
             one for choice in (earlier.asked.choices if earlier.asked else ()) for one in choice.readings
         ]
         is_begun = any(one.intent is deed.intent for one in (*earlier.readings, *offered))
+        is_begun = is_begun or in_pieces.names_that_deed(self.before, deed.intent)
         if not is_begun and not in_pieces.only_names_its_matter(self._marked(self.before)):
             return False
         if whole.readings in (earlier.readings, self.alone.readings):

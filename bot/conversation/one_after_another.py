@@ -3,7 +3,7 @@
 Each is answered on trial, as if it were all that he had said. Where the whole comes to something else, they go onto one card.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from functools import cache, partial
 from typing import Protocol
@@ -72,7 +72,7 @@ class OneAfterAnother:
             return None
         if not may_write:
             known = {Intent.OTHER, *(one.intent for one in self._whole.sense.understanding.readings)}
-            alone = (self._read(self._words(at, at + 1)) for at in range(len(self._joints) - 1))
+            alone = (self._read(self._words(at, at + 1, lambda _: ())) for at in range(len(self._joints) - 1))
             if any(one.intent not in known for read in alone for one in read.readings):
                 raise MustWrite
             return None
@@ -134,7 +134,7 @@ class OneAfterAnother:
 
     def _as_a_matter(self, first: int, last: int) -> Answered | None:
         """It gets a card; or it is plainly read, and answered or refused."""
-        words = self._words(first, last)
+        words = self._words(first, last, lambda before: self._on_trial(before).waits)
         said, read = self._marked(words), self._read(words)
         if not sentences.may_be_a_matter(said, read.readings):
             return None
@@ -158,12 +158,13 @@ class OneAfterAnother:
         """With 另外 on one side of it, 志愿时长 is asked for, and a deed that is refused was meant."""
         return Width.TURN in (self._joints[first].width, self._joints[last].width)
 
-    def _words(self, first: int, last: int) -> str:
+    def _words(self, first: int, last: int, card_of: Callable[[str], Sequence[Reading]]) -> str:
         begins = self._joints[first].begins
         words = self._typed[begins : self._joints[last].ends]
-        return (
-            sentences.in_full(self._marked(self._typed[:begins]), self._marked(words)) if first else ""
-        ) or words
+        if not first:
+            return words
+        before = self._typed[: self._joints[first].ends]
+        return sentences.in_full(self._marked(before), self._marked(words), partial(card_of, before)) or words
 
     def _on_trial(self, words: str) -> Tried:
         with self._work.savepoint(keep=False):

@@ -11,6 +11,7 @@ from bot.conversation.in_a_few_words import has_acted
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, tried
+from bot.language.context.asked_along import Halves
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.weighed import earnest
 from bot.store.work import Work
@@ -35,10 +36,12 @@ class WholeTurn(Protocol):
     def __call__(self, *, is_pieced: bool) -> Reply: ...
 
 
-def unless_it_is(message: Message, answer: WholeTurn, work: Work) -> Reply:
+def unless_it_is(message: Message, halves: Halves | None, answer: WholeTurn, work: Work) -> Reply:
     """In doubt it is shown first. What is said to a card, or as the unit has taught it, is not weighed here."""
     reader, text = message.reader, message.text
-    weight = earnest.how_much_only_spoken_of(reader.whole(text, message.sender, message.at))
+    asks_something_else = halves is not None and halves.is_of_something_else
+    told = halves.told if halves is not None and asks_something_else else text
+    weight = earnest.how_much_only_spoken_of(reader.whole(told, message.sender, message.at))
     is_typed = message.tap is None and message.attachment is None and not message.quoted
     if weight <= earnest.PERHAPS or not is_typed or waiting.current(message, work) is not None:
         return answer(is_pieced=False)

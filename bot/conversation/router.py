@@ -106,6 +106,11 @@ class Message:
         """The words that are meant for somebody else; empty where there are none."""
         return to_pass_on(self.reader.marked(self.said, self.sender, self.at))
 
+    @property
+    def is_typed_in_private(self) -> bool:
+        """No tap, no quotation, nobody reading along: it may lean on the last answer."""
+        return self.tap is None and not self.address.chat and not self.quoted
+
     def about(self, part: PartSaid) -> "Message":
         """As if that had been said alone."""
         first = (*part.understanding.readings, self.reading)[0]

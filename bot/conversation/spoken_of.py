@@ -22,6 +22,7 @@ from bot.language.context.referring import (
 from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
+from bot.language.slots.nudging import WORDS
 from bot.language.understand import Reader
 from bot.store.work import Work
 
@@ -39,6 +40,8 @@ def of_what_was_shown(
     leans = points_back(said) or is_bare(said, understanding)
     if not leans and not reports_without_its_meeting(said, understanding):
         return None
+    if any(WORDS in one.slots for one in understanding.readings):
+        return None  # they go out as they were said
     shown = shown_last(message, work)
     if not leans and not replies.is_a_roll(shown):
         return None

@@ -23,7 +23,7 @@ Answer = Callable[[Message], Reply]
 
 
 def second_try(message: Message, answer: Answer, work: Work) -> Iterator[SecondTry]:
-    if message.tap or message.quoted or message.address.chat or only_yes_or_no(message.text):
+    if not message.is_typed_in_private or only_yes_or_no(message.text):
         return
     guess = waiting.current(message, work)
     if guess is not None and not not_of_it.is_a_guess(guess):

@@ -30,12 +30,14 @@ from bot.conversation import (
     matter_in_hand,
     meant,
     not_of_it,
+    offer_taken,
     one_more_card,
     only_spoken_of,
     open_question,
     other_fridays,
     out_of_sight,
     pages,
+    reason_after,
     said_anew,
     same_subject,
     set_aside,
@@ -43,6 +45,7 @@ from bot.conversation import (
     task_given,
     thread_kept,
     unanswered,
+    value_after_all,
     waiting,
     what_follows,
     while_asked,
@@ -143,7 +146,7 @@ class Dialogue:
 
         if not may_write or heard.sense.meant is not None:
             return answer(is_pieced=False)
-        return only_spoken_of.unless_it_is(message, answer, work)
+        return only_spoken_of.unless_it_is(message, heard.sense.halves, answer, work)
 
     def _alone(self, heard: Heard, work: Work) -> Reply:
         if heard.sense.only_reads:
@@ -236,6 +239,9 @@ class Dialogue:
             *(asked_politely.as_an_order(message, goes_on) if waits is None else ()),
             *other_fridays.second_try(message, waits, work),
             *in_a_few_words.second_tries(message, waits, goes_on, work),
+            *value_after_all.second_try(message, waits, goes_on, work),
+            *offer_taken.second_try(message, waits, goes_on, work),
+            *reason_after.second_try(message, waits, goes_on, work),
             *one_more_card.second_try(message, waits, work),
             *pieces.second_try(),
             *matter_in_hand.as_weighed(message, alone, work),

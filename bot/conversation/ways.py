@@ -96,6 +96,7 @@ from bot.conversation.two_in_a_day import at_which_of_the_day
 from bot.conversation.undo_at_once import of_what_he_just_did
 from bot.conversation.urged_before import of_those_urged
 from bot.conversation.why_he_cannot import asks_for_leave
+from bot.conversation.withdrawing import of_the_day_to_come
 from bot.language.intents import Understanding
 from bot.language.marking.said import Said
 from bot.store.work import Work
@@ -173,6 +174,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     _however_read(one_for_another),
     needed_no_more,
     of_what_he_just_did,
+    of_the_day_to_come,
     _however_read(it_was_held),
     _however_read(dues_are_in),
     _however_read(as_they_signed_in),

@@ -12,8 +12,10 @@ from bot.conversation.more_than_meant import has_undone_since
 from bot.conversation.router import Message, Proposal, Question
 from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import THERE, Leave
-from bot.language.intents import SAID, Choice
+from bot.language.intents import SAID, SHOWN_FIRST, Choice, Intent, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.items import as_days
+from bot.language.marking.said import Said, reading
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
@@ -46,6 +48,23 @@ def _may_be_another(message: Message, one: Leave, work: Work) -> bool:
 def _is_all_but_over(message: Message, one: Leave) -> bool:
     """Taken back then, it would leave him absent."""
     return one.end == message.today and message.at.hour >= AFTER_THE_SESSION
+
+
+def of_the_day_to_come(
+    message: Message, alone: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """18号那条撤了, said on the 17th: his leave of tomorrow, and nothing of last month."""
+    first = alone.readings[0] if len(alone.readings) == 1 else None
+    if first is None or first.intent is not Intent.REVOKE or first.slots.keys() != {"date"}:
+        return None
+    coming = (
+        as_days(said).other_day_of_that_name(taken)
+        if (taken := date.fromisoformat(first.slots["date"])) < said.today
+        else None
+    )
+    if coming is None or not leave.standing(work, message.sender, coming, coming) or said.asks:
+        return None
+    return Understanding((reading(Intent.REVOKE, date=coming, **{SHOWN_FIRST: True}),))
 
 
 def older_leave(message: Message, work: Work) -> Proposal | None:

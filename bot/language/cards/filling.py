@@ -89,6 +89,8 @@ def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
         told |= {"topic": whole_title} if whole_title.startswith(f"{told.get('topic')}，") else {}
     if reading.intent is Intent.LEAVE and "name" in (*asked_for, *reading.slots):
         told |= new_names.person(without_messengers(new), reading.slots)
+    if reading.intent is Intent.MOVE_MEETING and "to" in asked_for and "date" in told:
+        told["to"] = told.pop("date")  # the day that it was planned for is known to who has asked
     if "item" in asked_for:
         told = _item(new, {}) or told
     if reading.intent is Intent.LEAVE and "reason" in asked_for and (why := reason(new)) is not None:
@@ -323,7 +325,7 @@ def _like_its_day(said: Said, slots: Slots) -> Values:
 
 def _day_of_notice(said: Said, slots: Slots) -> Values:
     if slots.get("what") == "remind_me":
-        return {**_day("date")(said, slots), **at_night(said, slots), **_time(said, slots)}
+        return {**_planned_for(said, slots), **at_night(said, slots), **_time(said, slots)}
     limit = _BEFORE.search(said.text)
     if limit is not None and (slots.get("what") != "event" or "names" in slots):
         return _day("until")(said.part(limit[1]), {})

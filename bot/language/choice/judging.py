@@ -17,7 +17,7 @@ from bot.language.intents import WRITES, Intent, Reading
 from bot.language.marking import away
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_items
-from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, PART, TIME
+from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, TIME
 from bot.language.marking.mood import (
     came_to_nothing,
     held_back,
@@ -61,6 +61,9 @@ _IS_TO_BE_STRUCK = phrase(
 )
 _THE_SAME_PEOPLE = phrase(f"{EVENT}.*(?:(?:参加的?人员?|[，。 ]人)[都是也]*(?:一样|相同|不变)|同一[批拨]人)")
 _I_STUDIED = phrase(f"我学了{LENGTH}")
+_AS_HIS_OWN_STUDY = phrase(
+    f"^(?!.*[补缺落假吗不？]).*[算记](?:个|作|成|{DAY}的)?自学|补{NUMBER}?[笔条记登录]+(?:{DAY}的)?自学"
+)
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 """What says yes or no says it plainly."""
 CLEARLY = 1.0
@@ -112,6 +115,8 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         weights = _as_one(Intent.LEAVE, Intent.LOG_MEETING, weights)
     if said.speaker.offices and said.has(_THE_SAME_PEOPLE):
         weights = _as_one(Intent.LOG_MEETING, Intent.CHECK_IN, weights)
+    if said.has(_AS_HIS_OWN_STUDY):
+        weights = _as_one(Intent.LOG_STUDY, Intent.MAKE_UP, weights)
     if not said.speaker.offices and said.has(_I_STUDIED) and not said.has(_WHO_CAME):
         weights = _as_one(Intent.LOG_STUDY, Intent.LOG_MEETING, weights)
     likeliest = max(weights, key=weights.__getitem__)

@@ -179,7 +179,7 @@ def _needed(said: Said, intent: Intent) -> float:
     if (
         intent not in CARDS | _SILENCE
         and not _OF_OURS.search(said.text)
-        and not _STUDIED_HERE.search(said.words)
+        and not STUDIED_HERE.search(said.words)
     ):
         needed += OF_ANYTHING
     if intent is Intent.PLAN_MEETING and not _TO_BE_HELD.search(said.text):
@@ -194,10 +194,10 @@ def _needed(said: Said, intent: Intent) -> float:
 def _is_a_pastime(said: Said, one: Reading) -> bool:
     """学了一上午葫芦丝: something is named that has nothing of the Party or the law in it."""
     named = one.intent is Intent.LOG_STUDY and "topic" in one.slots and said.event() is None
-    return named and _STUDIED_HERE.search(said.words) is None
+    return named and STUDIED_HERE.search(said.words) is None
 
 
-_STUDIED_HERE = phrase(
+STUDIED_HERE = phrase(
     "[《党习纪规例史政论廉宪则记登]|(?<!书)法|自学|精神|思想|文[件章选]|[报公][告报]|讲话|全会|材料|强国|教育|著作|求是|经验"
 )
 

@@ -21,7 +21,7 @@ _JOINT = phrase("(?:另外?|还有件事|顺[便带道]|再问一?[下句]|此�
 _LEADS_IN = phrase(f"(?:{_JOINT.pattern}|请问|请教一?下|我?想?问一?[下句声]|我想(?:知道|了解一?下)|[，：])*")
 _WISH = phrase(
     "(?:[帮给替]我|顺[便手]|麻烦你?|^请?)(?:[查看算列](?:一?下|[查看算列询])|[写拟起整]草?理?一?[个篇份下]|生成|导)|导出|告知|发给?我|发一份"
-    "|(?:给我|跟我)(?:说说|讲讲|列列|看看|一份)|告诉我"
+    "|(?:^[查看]|报个)(?=总|累计)|(?:给我|跟我)(?:说说|讲讲|列列|看看|一份)|告诉我"
 )
 _ASKS_FOR_NOTHING = phrase(
     "(?:[对是行好成]吧|对不对|是不是|没错吧|行不行?|[行好]吗|可以[吗不吧]|你说[^，。]{0,6}|[^，。]{0,4}有(?:什么|啥)(?:办法|法子?)|谁让.*|听[懂明].*|收到.*"
@@ -61,6 +61,7 @@ _ASKS_FOR_A_LIST = phrase("..的(?:支部|问题)?还?有哪些$")
 _THEY = phrase("[他她]们(?:支部)?")
 _OF_POINTS = phrase("(?<!扣)[几得]分|(?<!扣)多少分")
 _OF_MANY = phrase("全院|各|哪些|哪[几个]|还有|[我咱]|排名|导|待办")
+_OF_THE_WHOLE = phrase(f"{_OF_POINTS.pattern}|{_OF_MANY.pattern}|整体|还剩")
 _HE = phrase("(?<![其吉])[他她](?![们俩家人])")
 _NAMES_ITS_OWN = phrase(
     f"{EVENT}|{ITEM}|谈[心话]|志愿|假|学时|补学|党费|整改|延期|验收|销号|退回|得分|[星排]|[差缺欠](?:什么|啥|哪)"
@@ -70,6 +71,11 @@ _OF_ITS_WAY, _OF_OTHERS = (
     phrase(f"{ITEM}|号|还有|哪些|几[个条]|剩|其[他余]|[那另]"),
 )
 _THE_NEXT_ONE = phrase("下一?[次回][^，。学]*$")
+_HOW_MUCH_IN_ALL = phrase(
+    "(?:(?:登?记|加)[上好完]?[以之]?后?)?再?(?:[帮给]我)?(?:[查看算报][一查看算]?[下个]?)?我?(?:现在|今年)?"
+    "(?:总共|一共|累计|总时长|总数)有?(?:多少|多久|几个?小时|学时)?[了啦吧。？]*"
+)
+_ITS_TOTAL = {"自学": "我自学了多少小时", "志愿服务": "我的志愿服务时长"}
 _THIS = phrase("^这[个次条种样回]?的?(?:会(?![扣不算])|问题)?")
 
 
@@ -90,6 +96,11 @@ class Halves(NamedTuple):
     def plainly_asks(self) -> bool:
         """Of something else than whether it has been taken down."""
         return _WANTS_TO_KNOW.search(self.asked) is not None and not _OF_THE_ENTRY.search(self.asked)
+
+    @property
+    def is_of_something_else(self) -> bool:
+        """Than of the deed: the points, or how all problems stand."""
+        return self.is_a_lookup or (_OF_THE_WHOLE.search(self.asked) is not None and not self.only_recalls)
 
     def may_mean(self, deed: Reading) -> bool:
         """下周休年假 and 下午开支委会 may be no more than the occasion of his question."""
@@ -160,6 +171,8 @@ def _without_a_joint(words: str) -> str:
 
 def in_full(asked: Said, told: Said, deed: Reading) -> list[str]:
     """With whom and what he has told of, where it leans on that; else, and then, without."""
+    if _HOW_MUCH_IN_ALL.fullmatch(asked.words) and (total := _ITS_TOTAL.get(its_subject(deed))):
+        return [total]
     names = {one.name for one in told.known() if one != told.speaker}
     words = _HE.sub(names.pop(), asked.words, 1) if len(names) == 1 else asked.words
     if told.speaker.roles and asked.first(BRANCH) is None and (asked.has(_THEY) or asked.has(_OF_POINTS)):

@@ -49,7 +49,7 @@ def its_head(shown: str) -> str:
     return "\n".join(without_examples(shown).splitlines()[:2])
 
 
-_GIVES_WAY = phrase("代替|[已后]撤[销回]|更改|改为")
+_GIVES_WAY = phrase("代替|[已后]撤[销回]|更改|改为|更正为")
 
 
 def takes_the_place_of_another(shown: str) -> bool:
@@ -72,6 +72,11 @@ _MISSES_ITS_POINT = phrase("好的。|没有找到|请问(?:要改成什么|和�
 def has_missed_its_point(shown: str) -> bool:
     """Of a few words that were said of the deed before them."""
     return _MISSES_ITS_POINT.match(shown) is not None
+
+
+def has_let_it_go(shown: str) -> bool:
+    """The card that waited is cancelled, or has given way to a question."""
+    return shown.startswith("已取消") or (takes_the_place_of_another(shown) and not is_a_card(shown))
 
 
 def names_the_day(shown: str, day: date) -> bool:
@@ -100,7 +105,7 @@ def asks_back(shown: str) -> bool:
 
 def has_ended_it(shown: str) -> bool:
     """Though nothing was written."""
-    return has_sent(shown) or shown.startswith(("好的", "已"))
+    return has_sent(shown) or (shown.startswith(("好的", "已")) and not shown.startswith("好的，请说"))
 
 
 _A_CHANGED_PLAN = phrase("【请确认】(?:取消|更改|[^：]{2,8}改期)|已(?:改期|更改|取消)：")
@@ -118,6 +123,15 @@ _A_RECEIPT = phrase(
 def is_a_receipt(shown: str) -> bool:
     """Not the answer that tells of a meeting on record."""
     return _A_RECEIPT.match(shown) is not None and ("应到" not in shown or "有误可回复" in shown)
+
+
+_A_LEAVE_REFUSED = phrase("未予批准：(.{2,4})同志[^\n、]*")
+
+
+def whose_leave_is_refused(shown: str) -> str:
+    """Empty where it is the receipt of something else, or of several."""
+    found = _A_LEAVE_REFUSED.fullmatch(shown)
+    return found[1] if found else ""
 
 
 def puts_it_off(shown: str) -> bool:

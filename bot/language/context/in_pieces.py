@@ -1,8 +1,9 @@
 """提醒我一下 / 明天上午九点 / 交学习笔记: whether a short message may be a piece of the one before it [decision 115]."""
 
 from bot.domain.activity import Reason
+from bot.language.intents import Intent
 from bot.language.marking import away
-from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, NUMBER, PART, TIME
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -54,6 +55,14 @@ def only_names_its_matter(said: Said) -> bool:
     return _ONLY_NAMES.fullmatch(said.text) is not None
 
 
+_CALLED = {Intent.LOG_STUDY: "自学", Intent.LOG_ACTIVITY: "志愿服务", Intent.LOG_TALK: "谈心"}
+
+
+def names_that_deed(words: str, deed: Intent) -> bool:
+    """给我记个自学, whatever was made of it."""
+    return deed in _CALLED and _CALLED[deed] in words and not has_a_question_word(words)
+
+
 _WHAT_IS_TO_BE_DONE = phrase(
     f"[带交穿戴写领]|准备|签字|迟到|[准按]时|不少于|邮箱|电子版|纸质|^在{NUMBER}|会议室|务必|记得|必须|拍照|发言"
 )
@@ -92,3 +101,11 @@ def is_next_in_a_row(words: str) -> bool:
 def rules_on_what_he_named(piece: Said, before: Said) -> bool:
     """九支部的电视我看过了 / 验收通过: of that branch's problem, whichever a card has guessed."""
     return piece.has(_CLOSES_IT) and before.first(BRANCH) is not None and piece.first(BRANCH) is None
+
+
+_A_PARTICULAR = phrase(f"{DAY}|{TIME}|{LENGTH}|{BRANCH}|{NAME}")
+
+
+def gives_particulars(said: Said) -> bool:
+    """When, how long, whose."""
+    return len(said.text) <= A_PIECE and said.has(_A_PARTICULAR) and not said.asks

@@ -4,14 +4,19 @@ from bot.language.marking.marks import DAY, EVENT, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-_WANTS = "(?>(?:[请帮替麻烦你，。 ]|给?我|想|要|先|来)*)"
-_END = "[吧啊呀哈。！]*"
-_A_NOTICE = phrase(f"{_WANTS}(?:给?(?:大家|各支部)?)发一?[个条份下]通知{_END}")
+_WANTS = "(?>(?:[请帮替麻烦你，。 ]|给?我|想|需?要|先|来)*)"
+_END = "[吧啊呀哈呗嘛。！]*"
+_ALL = "(?:大家|大伙儿?|各支部|[全本]?支部|全院|全体(?:党员|同志)?)"
+_A_NOTICE = phrase(
+    f"{_WANTS}(?:[给向]?{_ALL})?(?:群?发布?|下发?)一?[个条份下则]{_ALL}?(?:通知|消息|话){_END}"
+)
 _AN_OPINION = phrase(
     f"{_WANTS}(?:[给向跟](?:支部|书记|组织))?(?:提一?[个点条]小?(?:意见|建议)|反映一?[个下点](?:问题|情况|意见))(?:{_END}|[，：。 ]+(?P<words>.{{6,}}))"
 )
 _IN_CONFIDENCE = phrase("匿名|举报|不想让|别让|保密|[，：。 ].*(?:书记)")
-_OWN_STUDY = phrase(f"{_WANTS}(?:(?:登记|记录?)一?[下个次]?自学|自学(?:打卡|登记)){_END}|自学。?")
+_OWN_STUDY = phrase(
+    f"{_WANTS}(?:(?:登记|记录?)一?[下个次]?自学|自学(?:打卡|登记))(?:[， ]是?[今昨前]天的)?{_END}|自学。?"
+)
 _TO_ALL_BRANCHES = phrase(
     "(?P<words>.{8,}?)[，。 ]+(?:请|帮我)?(?:通知下去|通知(?:一下)?各个?支部(?:书记)?(?:一下)?)[吧。]*"
 )

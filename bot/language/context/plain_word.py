@@ -47,6 +47,7 @@ _ON_CONDITION = phrase(
 _PASSES_A_BRANCH = phrase(f"{BRANCH}的?(?:通过|过|可以|OK|ok|销号)了?")
 """九支部ok 二十一打回"""
 _NOT_THAT_DAY = phrase(f"不(?!对|是)|太|[没别]|{PERIOD}|底")
+_ONLY_SPEAKS_OF_IT = phrase("那件事|的事|[调发拿]给我|给我看|[查看]一?下|看看")
 _SETS_A_TERM = phrase(
     f"{LENGTH}|{PERIOD}|星期|礼拜|跨年|不[能得许]|减半|一半|太[长久晚迟]|只给|最多|[前内](?:必须|要|得|完成|改)"
 )
@@ -63,7 +64,7 @@ def is_plain(said: Said, one: Reading, *, alone: bool) -> bool:
     if of_more_time and "days" not in one.slots and said.has(_SETS_A_TERM):
         return False
     if "until" in one.slots and gives_time(said):
-        return not said.has(_NOT_THAT_DAY)
+        return not said.has(_NOT_THAT_DAY) and not said.has(_ONLY_SPEAKS_OF_IT)
     own = _own(one)
     if one.intent in _GRANTS and alone and said.has(_ON_CONDITION) and not _names_another(said, one):
         return False

@@ -1,7 +1,8 @@
 """…。另外，…: where one sentence of a message may end, and whether the next is a matter of its own [decision 211]."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from datetime import date, timedelta
 from enum import IntEnum
 from itertools import pairwise
 from typing import NamedTuple
@@ -23,7 +24,7 @@ _PAUSE = "[，,。；;！!？?\n ~～✅]"
 _COUNTS = "[0-9一两二三四五六七八九十几那这的]+(?:[个位人名条项组次份本]|的)|的|那|俩|仨"
 _TURN = (
     f"另外(?!{_COUNTS})还?有?(?:一?[个件]事儿?)?|(?<={_PAUSE})(?:[哎哦啊]?对了|至于|再就是|此外|再有|再一个|同时(?=告诉|通知)|另(?![一外有行]|{_COUNTS})"
-    "|还有(?:就是|一?[个件]事儿?|(?=[，,：:我咱])))|然后(?=[^，。]{2,10}提醒我)|(?<![你也想还就])(?:顺便|[顺捎]带着?)"
+    "|还有(?:就是|一?[个件]事儿?|(?=[，,：:我咱])))|然后(?=[^，。]{2,10}(?:提醒|[喊叫])我)|(?<![你也想还就])(?:顺便|[顺捎]带着?)"
 )
 _SEAM = phrase(f"{_PAUSE}*(?P<turn>{_TURN})[，,：: ]*|[。；;！!？?\n]{_PAUSE}*")
 _A_LIST = phrase("1[.、．](?![0-9])")
@@ -104,21 +105,32 @@ def may_be_a_matter(said: Said, read: Sequence[Reading]) -> bool:
     return any(one.intent is not Intent.OTHER for one in read) or said.has(ANY_MARK)
 
 
-_THAT_DAY = phrase("^(?:同一天|同日|当天|当日|那天|当(?=晚))")
+_THAT_DAY = phrase(
+    "^(?:[并再，, ]|请于?|在|然后|记得)*(?:同一天|同日|当天|当日|那天|当(?=晚)|(?P<eve>头一?天|[会提]?前一天))"
+)
 _HE = phrase(f"(?<!其)[他她](?![们俩]|{KIN}|[爸妈家])")
 
 
-def in_full(before: Said, said: Said) -> str:
-    """Its words, with the one day and the one colleague of the sentences `before` it for 同一天 and 她."""
-    text = said.text
+def in_full(before: Said, said: Said, deeds_before: Callable[[], Sequence[Reading]]) -> str:
+    """Its words, with the one day and the one colleague of the sentences `before` it for 同一天 and 她.
+
+    A meeting has its day also where that is not said.
+    """
+    words = said.words
     days, people = (
         {before.marks.plain(one) for one in re.findall(kind, before.text)} for kind in (DAY, NAME)
     )
-    if len(days) == 1:
-        text = _THAT_DAY.sub(days.pop(), text)
-    if len(people) == 1 and not re.search(f"{NAME}|{KIN}", text):
-        text = _HE.sub(people.pop(), text, count=1)
-    return said.marks.plain(text) if text != said.text else ""
+    if len(people) == 1 and not re.search(f"{NAME}|{KIN}", said.text):
+        words = said.marks.plain(_HE.sub(people.pop(), said.text, count=1))
+    if that_day := _THAT_DAY.match(words):
+        planned = [one.slots for one in deeds_before() if one.intent in _OF_PLANS and "date" in one.slots]
+        if len(planned) == 1:
+            on = date.fromisoformat(planned[0].get("to", planned[0]["date"]))
+            on -= timedelta(days=bool(that_day["eve"]))
+            words = f"{on.month}月{on.day}日{words[that_day.end() :]}"
+        elif len(days) == 1 and not that_day["eve"]:
+            words = days.pop() + words[that_day.end() :]
+    return words if words != said.words else ""
 
 
 # ---------------------------------------------------------------------- whether it stands apart

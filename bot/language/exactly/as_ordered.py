@@ -17,6 +17,7 @@ from bot.language.phrase import phrase
 from bot.language.slots.nudging import WORDS
 from bot.language.text.secrecy import without_numbers
 
+A_WORD = 2
 _GOES_ON_TO_THE_BOT = phrase(
     "[，。； ](?:另外?|还有|对了|顺便|然后|再|也|同时|你?[帮替给]我|告诉|转告|通知|提醒|催|[跟和给][^，。]{2,8}[说讲])"
     "|提醒我|不对|[说打]错|算了|除[了外]|(?:不[用要必]|别)再?(?:发|催|通知|提醒|告诉)|不用了?(?:$|，)|[吗呢没？]$|没有啊?$|多少|不(?:含|包括)|各发各|[，。 ][记登]上|艾特"
@@ -57,7 +58,7 @@ def as_ordered(said: Said, usual: Understanding, marked: Callable[[str], Said]) 
     if _has_its_own_way(order, usual) or _is_by_title_alone(said, order):
         return usual
     if any(WORDS in one.slots for one in usual.readings):
-        return usual if _is_as_read(order, usual) else _in_his_words(order)
+        return usual if order.names_nobody or _is_as_read(order, usual) else _in_his_words(order)
     if order.circles[0].get(TO) == MEMBERS:
         return _in_his_words(order)  # our reminders are for secretaries
     if order.verb != "tells" and not _SAYS_WHAT_TO_DO.search(order.words):
@@ -121,7 +122,8 @@ def _is_of_what_is_owed(order: OrderToTell, words: Said, read: Reading) -> bool:
     if _SIGNS_IN.search(order.words):
         return read.intent is Intent.NOTIFY and words.glance(Tense.FUTURE) in (None, words.today)
     its_word = _OWED_BY_NAME.get(str(read.slots.get("what")))
-    if its_word and its_word.search(order.words) and not words.has(_TO_SOMEBODY):
+    is_for_all = order.verb == "tells" and order.circles == [{TO: ALL}]
+    if its_word and its_word.search(order.words) and not words.has(_TO_SOMEBODY) and not is_for_all:
         return True
     has_a_note = (
         "note" in read.slots
@@ -136,6 +138,12 @@ def _left_over(words: Said) -> int:
     return len(_ONLY_URGES.sub("", _OF_A_MEETING.sub("", words.text)))
 
 
+def _is_lost(words: Said, note: str) -> bool:
+    """手机静音, beside 不许迟到: more is said than the invitation and its note will tell."""
+    beside = "".join(one for one in words.text if words.marks.plain(one) not in note)
+    return _left_over(words.part(beside)) > A_WORD
+
+
 def _of_a_meeting(order: OrderToTell, words: Said, usual: Understanding) -> Understanding:
     """To those who are invited it goes with the invitation; who has to hold it gets our reminder."""
     read, (first, *others) = usual.readings[0], order.circles
@@ -145,7 +153,9 @@ def _of_a_meeting(order: OrderToTell, words: Said, usual: Understanding) -> Unde
     if not are_invited:
         is_ours = _HOLDS_IT.search(order.words) and WHO not in first
         return usual if is_ours else _in_his_words(order)
-    if "note" in read.slots or read.slots.get("what") != "event" or usual.readings[1:] or usual.asked:
+    if read.slots.get("what") != "event" or usual.readings[1:] or usual.asked:
+        return usual
+    if "note" in read.slots and not _is_lost(words, read.slots["note"]):
         return usual
     if list(read.slots.get("names", ())) != named_in(order.circles):
         return _in_his_words(order)

@@ -274,6 +274,8 @@ def _cuts_a_note(text: str, found: Understanding) -> bool:
     step, rest = found.parts
     if _ITS_REASON.match(rest.text):
         return all(one.intent in _HAVE_REASONS for one in step.understanding.readings)
+    if "措施：" in step.text:
+        return rest.understanding.readings[0].intent is Intent.OTHER
     is_a_note = all(
         one.intent is Intent.SUBMIT_ITEM and "note" in one.slots for one in step.understanding.readings
     )

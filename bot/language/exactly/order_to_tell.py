@@ -10,18 +10,20 @@ from bot.language.intents import Values
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-MAY_BE_AN_ORDER = phrase("通知|告|提个?醒|[催促让叫喊请说讲]|[消信]息|招呼|[带捎].话")
+MAY_BE_AN_ORDER = phrase("通知|告|群发|提个?醒|[催促让叫喊请说讲吼]|言语|吆喝|[消信]息|招呼|[带捎].话")
 LONGEST, ENOUGH = 160, 3
-_PLEASE = "(?>(?:那个|[那就你您再嗯， ]|烦?请(?=[你您帮替代通告转提催督跟给向发])|麻烦|劳驾|[帮替代][我为]|帮忙){0,6})"
+_PLEASE = "(?>(?:那个|对了|[那就你您再嗯， ]|烦?请(?=[你您帮替代通告转提催督跟给向发])|麻烦|劳驾|[帮替代][我为]|帮忙){0,6})"
 _ONCE = "(?:一[下声]儿?|下(?![午班周次个月星礼载发])|声)?"
-_SENDS = "群?发[一个条则]{0,2}(?:通知|消息|信息|提醒)"
+_SENDS = "(?:群?发|下(?=个))[一个条则]{0,2}(?:通知|消息|信息|提醒)"
 _VERB = phrase(
-    f"{_PLEASE}(?:(?P<tells>{_SENDS}给|通知|告[诉知]|转告)|(?P<urges>提醒|催促|催一?催|催|督促)"
+    f"{_PLEASE}(?:(?P<tells>{_SENDS}给|群发|通知|告[诉知]|转告)|(?P<urges>提醒|催促|催一?催|催|督促)"
     f"|(?P<has>(?:{_SENDS}，?)?[让叫喊请])|(?P<to>[跟和给向])){_ONCE} ?"
 )
 _SAYS = phrase(
-    f"都?(?:说(?![过了的好不]|明(?![天早晚年]))|讲(?=一?[下声])|提个醒|[带捎][个句]话|打[个声]招呼|{_SENDS}){_ONCE}"
+    f"都?(?:说(?![过了的好不]|明(?![天早晚年]))|(?:讲|吼|喊|吆喝|言语|招呼)(?=一?[下声])|提个醒|[带捎][个句]话|打[个声]招呼|{_SENDS}){_ONCE}"
 )
+_TO_NOBODY_NAMED = phrase(f"{_PLEASE}(?:{_SENDS}|发?通知|群发){_ONCE}[哈啊呀]?[：， ]+")
+"""An officer's notice is then for his branch."""
 _EXCEPT = phrase("除了?")
 _THE_OTHERS = phrase(
     "(?:[以之]?外的?(?:其[他余]|所有|全体)?|的?其[他余])的?(?:(?P<branches>各?党?支部(?:书记)?)|党员|同志|人)们?"
@@ -33,6 +35,10 @@ _IS_OF_THE_ROW = phrase(
     "[的里中那也了过、和跟与及长员们]|[还就]?[没未]|还有|以及|[说讲][过了]|[^，。]{0,6}：|[以之]?外|书记|党员(?![大信档活])|[^，。把]{0,8}的(?:人|同志|党员)"
 )
 _ORDER_BEHIND = phrase("(?P<words>[^：]+)[，。 ](?P<order>[^，。 ]+?)(?:一[下声]儿?)?[吧啊哈呗]?。?")
+_WHY_FIRST = phrase(
+    f"^(?:鉴于|上[次回]|上个?[周月]|去年|因为|由于)[^：]{{4,40}}[，。 ](?={_PLEASE}(?:通知|发个?通知|[跟给]大)[^，。： ]{{0,8}}：)"
+)
+"""上次光赵磊戴了党徽，跟大家说一声：…: whom it names is not who is told."""
 _ENDS_A_PLAN = phrase("就这|这样|地点|时间|可以|没问题|确认|[好行对嗯]")
 _THANKS = phrase("(?:[，。 ]+(?:谢谢|多谢|麻烦|拜托|辛苦)[你您]?[了啦哈]?)?[。， ]*$")
 
@@ -46,15 +52,21 @@ class OrderToTell:
     spared: list[str]
     words: str
     stands_last: bool = False
+    names_nobody: bool = False
 
 
 def order_to_tell(said: Said) -> OrderToTell | None:
     """Where the message begins or ends with it."""
     if len(said.words) > LONGEST:
         return None
-    text = _THANKS.sub("", said.words)
+    text = _WHY_FIRST.sub("", _THANKS.sub("", said.words))
     if first := _opening(text, said):
         return first if len(first.words) >= ENOUGH else None
+    if said.speaker.offices and not said.speaker.roles and (head := _TO_NOBODY_NAMED.match(text)):
+        words = text[head.end() :]
+        return (
+            OrderToTell("tells", [{TO: ALL}], [], words, names_nobody=True) if len(words) >= ENOUGH else None
+        )
     behind = _ORDER_BEHIND.fullmatch(text)
     last = _opening(behind["order"], said) if behind else None
     if behind is None or last is None or _ENDS_A_PLAN.match(text) or last.words or last.verb != "tells":

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 
 from bot.domain.people import Person, Role, Roster
-from bot.language.marking.away import LEAVE, STATUS
+from bot.language.marking.away import ABSENT, LEAVE, STATUS
 from bot.language.marking.branches import BranchNames
 from bot.language.marking.colleagues import BOUNDARY, CJK, LISTING, TITLES, Colleagues, NameSaid
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, MarkKind, Marks
@@ -65,6 +65,11 @@ _NO_PERSON = phrase(
     ".[院州口村县市区省镇局所校厂站脚腿手眼夜]|平安夜|孙[子女]|房[产屋子]|应[急诉]|支援|包[片案]|安[保检全]|车[辆子间]|金融|保全|常规|周末|武汉|明细|查询"
 )
 """Where and why somebody is away, though it begins like a name."""
+_ITS_TOPIC = phrase("(?:内容|主题|议题|题目)[是为：]$")
+_OF_NO_ROLL, _OF_A_ROLL = (
+    phrase("志愿|自学|措施"),
+    phrase(f"{LEAVE}|{ABSENT}|{NAME}[、和跟]|、{NAME}|谈[心话了]"),
+)
 _BEGINS_A_LEAVE = phrase("(?:[今明后]天|[下本这]?周[一二三四五])[^，。]{0,8}请个?假")
 _WHOM_TO_TELL = phrase("(?:通知|告诉|转告|让|提醒(?:一下)?|[催问]一?下?)$")
 _TELLS = phrase(".{0,4}(?:通知|告[诉知]|转告|提醒|[跟给][^，。]{4,16}说)")
@@ -235,6 +240,7 @@ class Directory:
                 and not said.people
                 and (
                     _NO_PERSON.fullmatch(words)
+                    or _is_among_free_words(found)
                     or _WHERE_OR_WHAT_FOR.search(
                         found.string, 0, found.end("pre" if found["name"] else "pre2")
                     )
@@ -255,6 +261,14 @@ class Directory:
         if name not in self._branches:
             self._branches[name] = Colleagues(self._members[name])
         return self._branches[name]
+
+
+def _is_among_free_words(found: re.Match[str]) -> bool:
+    """内容是廉洁办案; 志愿4小时，马拉松执勤: nobody is away there."""
+    before = found.string[: found.end("pre" if found["name"] else "pre2")]
+    return bool(
+        _ITS_TOPIC.search(before) or (_OF_NO_ROLL.search(before) and not _OF_A_ROLL.search(found.string))
+    )
 
 
 def _without_his_title(found: re.Match[str], marks: Marks) -> str:

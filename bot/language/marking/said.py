@@ -23,7 +23,6 @@ from bot.language.marking.marks import (
     LENGTH,
     NAME,
     NUMBER,
-    PART,
     PERIOD,
     TIME,
     MarkKind,
@@ -33,6 +32,7 @@ from bot.language.marking.mood import Mood, mood
 from bot.language.marking.spans import Spans
 from bot.language.marking.subjects import Subjects
 from bot.language.marking.times import Length, Time
+from bot.language.marking.which_day import day_meant
 from bot.language.phrase import phrase
 
 FRIDAY = 5
@@ -51,13 +51,7 @@ _ON_THE_WAY = phrase(
 )
 """三个小时的车，学了五十分钟: the first length is that of something else."""
 _IN_ALL = phrase(f"(?:[一总]共|合计|加起来|准确说|[，。 ]算)(?:是|学了|有)?({LENGTH})")
-_DAY_OF_EVENT = phrase(f"({DAY})(?:{PART}|{TIME}|的|[那这]个?[天次场堂]?)*{EVENT}")
-_NOT_THAT_DAY = phrase(f"不是{DAY}[哈啊哦呀， ]*而?是(?:{DAY}(?={DAY}))?({DAY})")
-_SO_IT_IS = phrase(f"(?:所以|因此|那就)(?:我们?)?(?:想|打算|准备|就)*[放定排][在到]({DAY})")
 _FROM_ONE_TO_ANOTHER = phrase(f"({PERIOD}|{DAY})(?:到|至|[-~—、，和])({PERIOD}|{DAY})")
-_STILL = phrase("(?:[都也]?还)?[欠差剩缺](?!席)|[了啦冲忙事赶]|结案|案子|[要得](?:[填写交评]|考核|总结|述职)")
-_A_DAY = phrase(DAY)
-_LIMIT = phrase("之?前|以前")
 _OUR_GROUP = phrase("(?:我们|咱们?|我|俺们?|本)(?:党)?(?:小)?组(?!织)")
 _GROUP_OF = phrase(
     f"({NAME})(?:同志)?说?(?:[他她]们|带的|那个?|的|当)+(?:(?:党)?(?:小)?组(?!织|长(?!的))|(?P<meeting>{EVENT}))"
@@ -178,12 +172,12 @@ class Said:
 
         月底前 is a limit: where another day is named too, that one is meant; and most of all 后天的党课, the event's own.
         """
-        said = self._day_said()
+        said = day_meant(self.text, self.marks)
         return None if said is None else self.resolve(said, tense)
 
     def glance(self, tense: Tense) -> date | None:
         """The same day, for a look ahead: nothing is asked about it."""
-        said = self._day_said()
+        said = day_meant(self.text, self.marks)
         return None if said is None else said.on(self.today, tense, self.calendar)
 
     def other_day_of_that_name(self, past: date) -> date | None:
@@ -193,7 +187,7 @@ class Said:
         return coming if coming and coming > self.today else None
 
     def names_a_day(self) -> bool:
-        return self._day_said() is not None
+        return day_meant(self.text, self.marks) is not None
 
     def mark_of(self, day: date, *, worked_out: bool = False) -> str:
         """As if that date had been said."""
@@ -202,24 +196,6 @@ class Said:
 
     def has_a_framed_day(self) -> bool:
         return any(one.needs_its_frame(self.today, self.calendar) for one in self.values(DAY))
-
-    def _day_said(self) -> Day | None:
-        if not _A_DAY.search(self.text):
-            return None
-        instead = _NOT_THAT_DAY.search(self.text)
-        instead = instead or _SO_IT_IS.search(self.text)
-        of_event = instead or _DAY_OF_EVENT.search(self.text)
-        found = [mark for mark in _A_DAY.finditer(self.text) if not self._is_until_then(mark)]
-        days = [mark for mark in found if not _LIMIT.match(self.text, mark.end())] or found
-        mark = of_event[1] if of_event is not None else days[0][0] if days else None
-        said: Day | None = self.marks.value(mark) if mark is not None else None
-        return said
-
-    def _is_until_then(self, mark: re.Match[str]) -> bool:
-        """年底还欠啥: no day of anything."""
-        ends = self.marks.plain(mark[0]) in ("年底", "年末", "月底")
-        is_a_limit = self.text[: mark.start()].endswith(("到", "至", "在"))
-        return ends and not is_a_limit and _STILL.match(self.text, mark.end()) is not None
 
     def resolve(self, said: Day, tense: Tense) -> date | None:
         day = said.on(self.today, tense, self.calendar)

@@ -65,7 +65,7 @@ class Provision(Enum):
     ISSUING = ("清单", "(?:查完|检查[结完后])", HOW_LONG)
     SIGNING = ("签收", HOW_LONG, "^(?!最[晚迟])")
     REOPENING = ("回头看|销了?号[以之]?后|销了号的", f"{HOW_LONG}|还会")
-    RETURNS = ("[退打]回", "[几两三多0-9][次回]|多少次|反复|次数")
+    RETURNS = ("[退打]回", "[几两三多0-9][次回]|多少次|反复|次数|扣")
     VERIFYING = ("验收", f"{HOW_LONG}|自己|本支部的")
     OBJECTING = ("异议|申诉", HOW_LONG)
     ON_A_FREE_DAY = ("整改|期限|到期|截止", _FREE_DAY, "顺延|正好|赶上|碰上|遇|怎么算")

@@ -23,7 +23,7 @@ _KINDS = (
         "pioneer_pledge",
         phrase("先锋(?:创绩|承诺|岗承诺)|承诺书?(?!函)|[践评亮][了过完]?诺|公开承诺"),
     ),
-    ("paired_building", phrase("结对|共建|联建|结成对子|结了对子|手拉手")),
+    ("paired_building", phrase("结对(?!的?(?:社区|村)[^，。]*志愿)|共建|联建|结成对子|结了对子|手拉手")),
     (
         "volunteering",
         phrase(

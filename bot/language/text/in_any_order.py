@@ -13,9 +13,12 @@ from bot.language.phrase import phrase
 from bot.language.text.askers import a_member, an_inspector, an_officer, anybody, of_the_organ
 
 _WHICH = "哪一?[些个家几]个?|什么|啥|谁|多少|几[个条项次回]?"
-_SHOW = "[查看列说][一查看说]?[下出]来?|查[查询]|看看|说说|列给我|告诉我|名单"
-_ASKS = f"{_WHICH}|{_SHOW}|有没有|吗"
-_ONLY_ASKS = f"{_ASKS}|请问|我想(?:知道|了解)一?下?|[帮给]我|麻烦|现在|目前|情况|[请把都有是的啊呀呢，。？?]"
+_SHOW = "[查看列说][一查看说]?[下出]来?|查[查询]|看看|说说|列给我|告诉我|发给?我|名单"
+_ASKS = f"{_WHICH}|{_SHOW}|有[没冇]有?|有无|吗|[没不]有?(?=[啊呀？?]*$)"
+_ONLY_ASKS = f"{_ASKS}|请问|我想(?:知道|了解)一?下?|[帮给]我|麻烦|现在|目前|到底|分别|来着|情况|[请把都有是的啊呀呢，。？? ]"
+_WHEN = "[这本下]个?(?:[周月]|星期|礼拜)|[0-9]{1,2}月份?"
+_A_TIME = phrase(f"{_WHEN}|月底之?前")
+_MEETINGS = "会议?|活动|安排"
 _OURS, _ALL = "(?:我们|咱们?|本)?支部|我们|咱们", "全院|我院|各?党?支部"
 _LEAVE, _NOT_YET = "请假申请|假条|请?假", "还?(?:没有?|未)|等?待"
 
@@ -47,25 +50,55 @@ _QUESTIONS = (
         a_member, "我的假谁批", _LEAVE, "我|假条", "(?:交给|由|找)?谁来?", "审[批核]|批准?|同意", may="应?该|需?要|那个?|给",
     ),
     _by(an_officer, "还有谁的假没批", _LEAVE, "还?(?:没有?|未)审?批准?", "哪些|列出来?|列一?下", may="还"),
+    _by(
+        an_officer, "还有谁的假没批", _LEAVE, "(?:需?要|[等待]着?)(?:我|本人)?审?批准?", "[等待]|有(?!什么|啥)",
+        may="[还尚]|同志|人",
+    ),
+    _by(
+        anybody, "我有要补的学习吗", "我(?!们)|本人", "(?:需?要|应|[没未欠]有?)补[学课]?", "哪[些几][次回]?|几[次回]|有[没无]|[查看列]",
+        may="[还而]|学习|课|场次|列明|自己",
+    ),
+    _by(anybody, "我{when}自学了多少小时", "自学", "记录|明细", may=f"我|{_WHEN}|最近"),
+    _by(a_member, "我的志愿服务时长", "志愿(?:服务)?", "累计|一共|总共", may="我|今年|时长|小时|了"),
+    _by(a_member, "{when}有什么安排", f"{_WHEN}|月底之?前", "还", _MEETINGS, _WHICH, may=f"{_OURS}|和|要参加|到"),
+    _by(
+        lambda one: not one.roles, "{when}有什么安排", "下个?(?:[周月]|星期|礼拜)", _MEETINGS, "哪些", may=f"{_OURS}|和",
+    ),
+    _by(
+        may_rank, "{when}各支部都安排了哪些会", "[这本下]个?(?:[周月]|星期|礼拜)", "全院|各党?支部", _MEETINGS, _WHICH, may="安?排了?",
+    ),
+    _by(may_rank, "哪些支部{when}党费没收齐", "全院|各党?支部", "党费", "[收缴交纳]{2}(?=情况|得)", may=f"{_WHEN}|得|如何|怎么样"),
+    _by(anybody, "最近有什么通知", "最近", "通知", may=f"{_OURS}|发[了过]"),
+    _by(an_officer, "我们每个人多少学时", "大家|大伙儿?|每个人", "学时", "[咋怎]么?样|如何|情况", may="了"),
+    _by(
+        an_officer, "哪些问题还没签收", "(?:需?要|[等待]着?)(?:我|本人)?签收", "[等待]|有", may="还|新|下[来发达]|问题",
+    ),
+    _by(
+        anybody, "星级评定标准是什么", "考核|评分|评星", "怎么[算评]|规则|办法|如何计算", may="那个|分数?|评分|你|简单|跟我",
+    ),
+    _by(anybody, "帮助", "你", "能|会|可以", "[做干]", "什么|啥", may="[些点]"),
     _by(an_officer, "我们支部哪里扣分了", "[扣失]分(?:项目?|点)", "哪些|什么", _OURS),
     _by(
         an_officer, "我们还有哪些问题没整改", f"(?:{_NOT_YET})整改完?", "问题", _WHICH, may=f"{_OURS}|还",
     ),
     _by(
-        an_officer, "整改什么时候到期", "整改", "最[晚迟]", "(?:什么|啥)时候|哪天|几号", "提?交|完成",
-        may=f"{_OURS}|[要得前]",
+        an_officer, "整改什么时候到期", "整改|问题", "最[晚迟]|截止|ddl", "(?:什么|啥)时候|哪天|几号",
+        may=f"{_OURS}|[我这那要得前]|[两三几2-9][个条]|提?交|完成|改[完好]",
     ),
     _by(anybody, "整改延期有什么规定", "延期", "最[长多]", "几天|多久|多少天", may="整改|能|可以|给"),
+    _by(an_inspector, "待验收的有哪些", "待(?:核验?|验收)", _SHOW, may="问题|快"),
+    _by(an_inspector, "我查出了多少问题", "我下[发达]", "问题", may="了"),
     _by(an_inspector, "这次检查查什么", "[督检]查", "(?<![督检])[查看]些?(?:什么|啥)|内容(?:清单)?", may="[去到该要]|支部"),
     _by(
         of_the_organ, "各支部整改有异议的", "异议", _ASKS,
         may=f"{_ALL}|对?(?:[督检]查)?问题|被?提出?了?|待(?:处理|复核)",
     ),
     _by(
-        may_rank, "谁申请延期了", "申请", "延期|延长(?:整改)?期限", _ASKS, may=f"{_ALL}|整改|提?交|待审?批|[人了]",
+        may_rank, "谁申请延期了", "申请", "延期|延长(?:整改)?期限", _ASKS, may=f"{_ALL}|整改|提?交|待审?批|[人了家]",
     ),
     _by(
-        of_the_organ, "哪些问题还没签收", "都签收了[吗没]|还?(?:没有?|未)签收", "问题(?:清单)?", _ASKS, may=f"{_ALL}|下[发达]",
+        of_the_organ, "哪些问题还没签收", "都签收了[吗没吧]|还?(?:没有?|未)签收", "问题(?:清单)?",
+        may=f"{_ALL}|我?下[发达]?|那些|[还漏里]",
     ),
     _by(may_rank, "哪些问题快到期了", "(?:快要?|即将)[超逾到]期", "问题|整改", _ASKS, may=f"{_ALL}|了"),
     _by(
@@ -88,8 +121,9 @@ _QUESTIONS = (
 
 def by_its_words(text: str, speaker: Person) -> str:
     """The question in the words in which it is known; empty where it is none of these."""
+    when = _A_TIME.search(text)
     fitting = (
-        one.plainly
+        one.plainly.format(when=when[0] if when else "")
         for one in _QUESTIONS
         if all(each.search(text) for each in one.needs) and one.asked_by(speaker)
         if not one.all_of_it.sub("", text)

@@ -26,6 +26,8 @@ _THEN = "((?:[今昨前][天晚]|周[一二三四五六日天]|[0-9][号日]|[�
 _MINUTES = phrase(f"{_THEN}([1-9][0-9]{{1,2}}|[二三四五六七八九]十五?)(?=$|[，。 ])")
 _HOURS = phrase(f"{_THEN}([一两三1-3]个半?|半个|[1-4]\\.5|(?<![午上])[1-4])(?=$|[，。 ])")
 _AN_HOUR_AND_A_HALF = phrase("(自学了?[一两1-2]个半)(?=$|[，。 ])")
+_HALF_A_UNIT = phrase("(?<![扣得大科教])(学了?(?:[1-9][05]|[二三四五]十五?)分)(?=$|[，。 ])")
+"""昨天学40分: nobody gets points for that."""
 _A_UNIT = phrase("分钟|小时|钟头")
 _MINUTES_EACH = phrase("(?:分别|依次)[^，。0-9]{0,4}(?:[0-9]{2,3}[、和])+(?=[0-9]{2,3}分钟)")
 _TERM_OF_ANOTHER = phrase("(延期?[到至][^，。]{2,7}[，、 ][0-9]{1,2}号)(?=[到至](?:[0-9]{1,2}[月日]|下*周))")
@@ -38,6 +40,7 @@ _MAY_SPARE_ONE = phrase("[假请]|分钟|小时|钟头|个半|延")
 
 
 def each_with_its_unit(text: str) -> str:
+    text = _HALF_A_UNIT.sub(r"\1钟", text) if "分" in text else text
     if not _MAY_SPARE_ONE.search(text):
         return text
     text = _A_STRETCH_OF_A_MONTH.sub(r"\1月\2号到\3号", _IN_WORDS.sub(r"\1号\2号", text))

@@ -17,6 +17,9 @@ BEYOND_DOUBT = 0.9
 """And so much where he would only be asked, or may lean on the words before, which the weights have not seen."""
 A_LONG_CLAUSE = 16
 
+_SETTLES_IT = phrase("(?:(?<=[批准过退消]了)|(?<=取消|退回|通过|同意))算了(?![^，。 ])")
+"""批了算了 gives nothing up, though 算了 alone does."""
+_THANKS_THEM = phrase("[，。 ](?:辛苦|谢谢|感谢)[^，。 ]{0,4}。?$")
 _CLAUSE = phrase("[^，。；！？~/]+")
 _OF_A_DEED = phrase(
     "同意|批(?![评量])|准(?!备)|通过|销号?|[退驳打]回|自学|补|谈|志愿|党费|[改挪推调]|取消|完成|延|负责|假|[撤删]|签到|通知|转告|催|E"
@@ -25,6 +28,7 @@ _OF_A_DEED = phrase(
 
 def how_much_only_spoken_of(said: Said) -> float:
     """Of a message in its mood. Above zero more speaks for it than against it."""
+    said = said.part(_THANKS_THEM.sub("", _SETTLES_IT.sub("吧", said.text)))
     return speaks_for(TABLE, noticed(said)) if SHORTEST <= len(said.source) <= LONGEST else -1.0
 
 

@@ -1,0 +1,38 @@
+"""A question is heard in the words in which it is known, and without the story before it [decision 142, 163, 217].
+
+What the unit has taught stays as it is.
+"""
+
+from datetime import datetime
+
+from bot.domain.people import Person
+from bot.language.choice.offering import only_asks
+from bot.language.context import background_first
+from bot.language.context.subject import catchwords
+from bot.language.intents import WRITES, Intent, Sure
+from bot.language.text.same_question import as_it_is_known
+from bot.language.understand import Reader
+
+
+def as_a_known_question(text: str, speaker: Person, at: datetime, reader: Reader) -> str:
+    text = _without_its_story(text, speaker, at, reader)
+    known = as_it_is_known(text, speaker)
+    if known != text or not catchwords.may_be_some(text):
+        return known
+    question = catchwords.as_a_question(reader.marked(text, speaker, at))
+    if not question or reader.was_taught(text, speaker, at):
+        return text
+    usual = reader.closely(text, speaker, at)
+    return text if catchwords.is_read_well(text, usual) else question
+
+
+def _without_its_story(text: str, speaker: Person, at: datetime, reader: Reader) -> str:
+    """Where the whole tells of no deed, and the question is plain by itself."""
+    if not background_first.OF_THE_YEAR.search(text):
+        return text
+    asked = background_first.the_question_alone(reader.marked(text, speaker, at))
+    if not asked or reader.was_taught(text, speaker, at):
+        return text
+    whole, alone = (reader.closely(one, speaker, at) for one in (text, as_it_is_known(asked, speaker)))
+    is_a_deed = any(one.intent in WRITES | {Intent.REFUSE_SECRET} for one in whole.readings)
+    return asked if only_asks(alone) and alone.sure is Sure.QUITE and not is_a_deed else text

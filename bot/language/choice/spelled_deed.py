@@ -1,0 +1,48 @@
+"""地铁上学了25分钟，记一下: a deed that the weights only offer, though the message has its words and its values [decision 216]."""
+
+from collections.abc import Mapping
+
+from bot.language.choice.may_i import asks_leave_to
+from bot.language.choice.offering import SAY_YES, STUDIED_HERE, WHICH, for_others
+from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking import mood
+from bot.language.marking.marks import DAY, LENGTH, PART
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_OF_A_REQUEST = ("假|延", ("name", "item"))
+_IN_SO_MANY_WORDS: Mapping[Intent, tuple[str, tuple[str, ...]]] = {
+    Intent.LOG_STUDY: (
+        f"打卡|(?:^|[，。 又就才只]|{DAY}|{PART})学了{LENGTH}(?:$|[，。 ])|{STUDIED_HERE.pattern}",
+        ("minutes",),
+    ),
+    Intent.LEAVE: ("请个?假|学习.{0,3}[去来]不了|[去来]不了学习", ("date", "from")),
+    Intent.LOG_TALK: ("谈心|交心", ("names",)),
+    Intent.EXTEND_ITEM: ("延|宽限", ("until", "days")),
+    Intent.APPROVE: _OF_A_REQUEST,
+    Intent.REFUSE: _OF_A_REQUEST,
+}
+"""Its words, and the values of which it needs one."""
+_MAY_NOT_BE = phrase("不[确一]定|说不[准好]|没定|再请|再说")
+_WORDS = {intent: phrase(words) for intent, (words, _) in _IN_SO_MANY_WORDS.items()}
+
+
+def spelled_out_deeds(said: Said, read: Understanding) -> tuple[Reading, ...]:
+    """All that he would be asked is whether he means them; nothing where that is in earnest doubt."""
+    if read.asked is None or said.puts_a_question or asks_leave_to(said):
+        return ()
+    if for_others(said) or mood.held_back(said.words) or said.has(_MAY_NOT_BE):
+        return ()
+    offered = [one.readings for one in read.asked.choices if one.readings]
+    only_whether = read.asked.text.endswith(SAY_YES)
+    deeds = (
+        read.readings if only_whether else offered[0] if read.asked.text == WHICH and not offered[1:] else ()
+    )
+    return deeds if all(_is_spelled_out(said, one) for one in deeds) else ()
+
+
+def _is_spelled_out(said: Said, deed: Reading) -> bool:
+    if deed.intent not in _WORDS or (deed.intent is Intent.LEAVE and "name" in deed.slots):
+        return False
+    has_its_values = not deed.slots.keys().isdisjoint(_IN_SO_MANY_WORDS[deed.intent][1])
+    return has_its_values and any(map(_WORDS[deed.intent].search, (said.words, said.text)))
