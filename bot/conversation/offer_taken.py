@@ -29,13 +29,15 @@ def second_try(
     said = message.reader.whole(message.text, message.sender, message.at)
     if not in_pieces.gives_particulars(said):
         return
-    for choice in waiting.waits(offer).choices:
-        if len(choice.readings) == 1 and (deed := choice.readings[0].intent) in WRITES - _NEED_NONE:
-            taken = partial(_with_them, choice.label, message, goes_on, work)
-            yield SecondTry(_leads_nowhere, taken, partial(_is_its_card, deed))
+    likeliest = waiting.waits(offer).choices[0]
+    if len(likeliest.readings) == 1 and (deed := likeliest.readings[0].intent) in WRITES - _NEED_NONE:
+        taken = partial(_with_them, likeliest.label, message, goes_on, work)
+        yield SecondTry(_leads_nowhere, taken, partial(_is_its_card, deed))
 
 
-_NEED_NONE = frozenset({Intent.AMEND, Intent.REVOKE, Intent.CHECK_IN, Intent.NOTIFY})
+_NEED_NONE = frozenset(
+    {Intent.AMEND, Intent.REVOKE, Intent.CHECK_IN, Intent.NOTIFY, Intent.PLAN_ITEM, Intent.PLAN_MEETING}
+)
 """Or would make something of any."""
 
 

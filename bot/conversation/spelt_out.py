@@ -17,7 +17,15 @@ from bot.domain.activity import Event, State
 from bot.domain.case import Stage
 from bot.language.cards.few_words import only_its_length
 from bot.language.cards.no_answer_yet import MAY_BE_ROUNDABOUT, bare_answer, is_the_reason
-from bot.language.context import by_the_card, exempt, its_end, near_it, second_thought, whole_house
+from bot.language.context import (
+    by_the_card,
+    exempt,
+    its_end,
+    near_it,
+    second_thought,
+    the_next_problem,
+    whole_house,
+)
 from bot.language.context.asked_for_him import MAY_BE_FOR_HIM, as_his_question
 from bot.language.context.bare_numbers import BEFORE_A_VERDICT, with_their_signs
 from bot.language.context.his_pause import MAY_BE_OF_A_PAUSE, of_his_pause
@@ -54,6 +62,7 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
         _with_its_labels,
         _with_its_branch,
         _by_its_place,
+        _of_the_next_problem,
         _with_its_day,
         _of_the_whole_house,
         _of_his_exemption,
@@ -236,6 +245,18 @@ def _by_its_place(heard: Heard, listener: Listener, work: Work) -> Heard:
     last = _shown_last(heard, work)
     words = with_its_name(heard.text, last) if last else ""
     return _as_if_said(words, heard, listener)
+
+
+def _of_the_next_problem(heard: Heard, listener: Listener, work: Work) -> Heard:
+    incoming, words = heard.incoming, clean(heard.text)
+    if incoming.tap or incoming.quoted or not the_next_problem.ANOTHER_NUMBER.fullmatch(words):
+        return heard
+    is_an_answer = work.pending.get(str(incoming.address)) is not None
+    return (
+        heard
+        if is_an_answer
+        else _as_if_said(the_next_problem.in_full(words, _shown_last(heard, work)), heard, listener)
+    )
 
 
 def _of_the_whole_house(heard: Heard, listener: Listener, work: Work) -> Heard:

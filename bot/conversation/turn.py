@@ -241,7 +241,7 @@ class Dialogue:
             *in_a_few_words.second_tries(message, waits, goes_on, work),
             *value_after_all.second_try(message, waits, goes_on, work),
             *offer_taken.second_try(message, waits, goes_on, work),
-            *reason_after.second_try(message, waits, goes_on, work),
+            *reason_after.second_try(message, waits, work),
             *one_more_card.second_try(message, waits, work),
             *pieces.second_try(),
             *matter_in_hand.as_weighed(message, alone, work),

@@ -9,7 +9,7 @@ from bot.conversation.in_a_few_words import card_in_view, done_last, has_acted
 from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry, Tried
 from bot.conversation.while_asked import is_a_fresh_question
-from bot.language.cards.after_all import LONGEST, AfterAll, after_all, answer_first
+from bot.language.cards.after_all import AfterAll, after_all, answer_first, may_be_one
 from bot.language.cards.row_named import people_of
 from bot.language.choice.offering import CARDS
 from bot.language.context import how_it_went
@@ -25,7 +25,7 @@ def second_try(
     if not message.is_typed_in_private:
         return
     said = message.reader.marked(message.text, message.sender, message.at)
-    if len(said.text) > LONGEST:
+    if not may_be_one(said):
         return
     if waits is not None and is_a_fresh_question(waits, message.at):
         yield from _as_its_answer(said, waiting.waits(waits).readings[0], goes_on)

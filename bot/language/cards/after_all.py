@@ -70,10 +70,14 @@ class _Named(NamedTuple):
     is_denied: bool
 
 
+def may_be_one(said: Said) -> bool:
+    """A first look: it names a value, asks nothing, and neither adds a matter nor takes one back."""
+    has_a_value = len(said.text) <= LONGEST and said.has(_A_VALUE)
+    return has_a_value and not any(map(said.has, (_ASKS, _IS_ONE_MORE, _TAKES_IT_BACK)))
+
+
 def after_all(said: Said, deed: Reading) -> AfterAll | None:
     """None where nothing is new, or two things are; and where a value is only mentioned."""
-    if len(said.text) > LONGEST or said.has(_ASKS) or said.has(_IS_ONE_MORE) or said.has(_TAKES_IT_BACK):
-        return None
     if _is_of_something_else(said, deed):
         return None
     owns_up, named = said.has(_OWNS_UP), list(_named(said))

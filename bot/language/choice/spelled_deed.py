@@ -1,19 +1,20 @@
 """地铁上学了25分钟，记一下: a deed that the weights only offer, though the message has its words and its values [decision 216]."""
 
+import re
 from collections.abc import Mapping
 
 from bot.language.choice.may_i import asks_leave_to
 from bot.language.choice.offering import SAY_YES, STUDIED_HERE, WHICH, for_others
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking import mood
-from bot.language.marking.marks import DAY, LENGTH, PART
+from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _OF_A_REQUEST = ("假|延", ("name", "item"))
 _IN_SO_MANY_WORDS: Mapping[Intent, tuple[str, tuple[str, ...]]] = {
     Intent.LOG_STUDY: (
-        f"打卡|(?:^|[，。 又就才只]|{DAY}|{PART})学了{LENGTH}(?:$|[，。 ])|{STUDIED_HERE.pattern}",
+        f"^(?=.*[学看读听刷念啃翻]).*(?:打卡|{STUDIED_HERE.pattern})|(?:^|[，。 又就才只]|{DAY}|{PART})学了{LENGTH}(?:$|[，。 ])",
         ("minutes",),
     ),
     Intent.LEAVE: ("请个?假|学习.{0,3}[去来]不了|[去来]不了学习", ("date", "from")),
@@ -23,6 +24,7 @@ _IN_SO_MANY_WORDS: Mapping[Intent, tuple[str, tuple[str, ...]]] = {
     Intent.REFUSE: _OF_A_REQUEST,
 }
 """Its words, and the values of which it needs one."""
+_TO_BE_WORKED_OUT = phrase(f"{PERIOD}|{NUMBER}、|那俩")
 _MAY_NOT_BE = phrase("不[确一]定|说不[准好]|没定|再请|再说")
 _WORDS = {intent: phrase(words) for intent, (words, _) in _IN_SO_MANY_WORDS.items()}
 
@@ -38,7 +40,15 @@ def spelled_out_deeds(said: Said, read: Understanding) -> tuple[Reading, ...]:
     deeds = (
         read.readings if only_whether else offered[0] if read.asked.text == WHICH and not offered[1:] else ()
     )
-    return deeds if all(_is_spelled_out(said, one) for one in deeds) else ()
+    return deeds if all(_is_spelled_out(said, one) for one in deeds) and _has_no_rivals(said, deeds) else ()
+
+
+def _has_no_rivals(said: Said, deeds: tuple[Reading, ...]) -> bool:
+    """No more days than deeds, and none to be worked out; a leave names its own."""
+    days = len(re.findall(DAY, said.text))
+    if any(one.intent is Intent.LEAVE for one in deeds) and not days:
+        return False
+    return days <= len(deeds) and not said.has(_TO_BE_WORKED_OUT)
 
 
 def _is_spelled_out(said: Said, deed: Reading) -> bool:

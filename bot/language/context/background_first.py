@@ -25,7 +25,9 @@ def the_question_alone(said: Said) -> str:
     clauses = CLAUSE.findall(said.text)
     first = next((at for at, one in enumerate(clauses) if _asks(said.marks.plain(one))), 0)
     told, asked = said.part("".join(clauses[:first])), said.part("".join(clauses[first:]))
-    is_a_story = told.has(_COULD_LEND) and len(ANY_MARK.sub("", told.text)) > A_SENTENCE
+    is_a_story = (
+        told.has(_COULD_LEND) and "党费" not in told.words and len(ANY_MARK.sub("", told.text)) > A_SENTENCE
+    )
     stands_alone = OF_THE_YEAR.search(asked.words) and asked.has(_SAYS_WHOSE) and not asked.has(_POINTS_BACK)
     return asked.words if is_a_story and stands_alone else ""
 

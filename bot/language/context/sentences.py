@@ -23,7 +23,7 @@ LONGEST, SHORTEST, MOST_JOINTS = 140, 4, 5
 _PAUSE = "[，,。；;！!？?\n ~～✅]"
 _COUNTS = "[0-9一两二三四五六七八九十几那这的]+(?:[个位人名条项组次份本]|的)|的|那|俩|仨"
 _TURN = (
-    f"另外(?!{_COUNTS})还?有?(?:一?[个件]事儿?)?|(?<={_PAUSE})(?:[哎哦啊]?对了|至于|再就是|此外|再有|再一个|同时(?=告诉|通知)|另(?![一外有行]|{_COUNTS})"
+    f"(?<![天晚早])(?<!晚上)另外(?!{_COUNTS})还?有?(?:一?[个件]事儿?)?|(?<={_PAUSE})(?:[哎哦啊]?对了|至于|再就是|此外|再有|再一个|同时(?=告诉|通知)|另(?![一外有行]|{_COUNTS})"
     "|还有(?:就是|一?[个件]事儿?|(?=[，,：:我咱])))|然后(?=[^，。]{2,10}(?:提醒|[喊叫])我)|(?<![你也想还就])(?:顺便|[顺捎]带着?)"
 )
 _SEAM = phrase(f"{_PAUSE}*(?P<turn>{_TURN})[，,：: ]*|[。；;！!？?\n]{_PAUSE}*")
@@ -37,7 +37,7 @@ _POINT = phrase(f"{_PAUSE}*(?:[①-⑤]|{_IN_CHARACTERS}|(?<![^{_PAUSE[1:-1]}])[
 _COMMA = phrase("[，, ]+(?:倒是)?|[、+＋]|并且?")
 _KINDS = (
     "自己?学|(?<!补)学了[0-9半一两]",
-    "补[学了完齐上]|已补(?!签)",
+    "补[学了完齐上过]|已补(?!签)",
     "谈[心话了过]",
     "志愿|义工",
     "[请的个销准]假|假[不也我]|[来去]不了|不去了",
@@ -172,7 +172,7 @@ def is_a_deed(sentence: Sentence, alone: Sequence[Reading]) -> bool:
 
 _NONE = phrase("(?!)")
 _ITS_WORD = {
-    _I.MAKE_UP: phrase("补[学了完齐上]|已补"),
+    _I.MAKE_UP: phrase("补[学了完齐上过]|已补"),
     _I.MOVE_MEETING: phrase(EVENT),
     _I.REVOKE: phrase("假"),
     _I.APPROVE: phrase("假"),
@@ -201,6 +201,7 @@ _ARE_ONE = (
     {_I.MAKE_UP, _I.LOG_STUDY}, {_I.APPROVE, _I.REFUSE},
     *({_I.LEAVE, one} for one in (_I.MAKE_UP, _I.PLAN_MEETING, _I.LOG_MEETING)),
 )  # fmt: skip
+_STUDIED_BESIDES = phrase("(?:另外?|还|又)自学")
 _ITS_SUBJECT = phrase(f"{DAY}|{PERIOD}|{ITEM}|{NAME}|{BRANCH}|{EVENT}")
 _OF_THE_CHANGE = phrase(f"{EVENT}|[会改来到跑]|时间|地点|准时|参加|取消|不开|另行|再[定说]|[他她]们")
 _WHEN = phrase(f"{DAY}|{PERIOD}|刚才?|今[早晚晨]")
@@ -233,7 +234,7 @@ def _is_whole_behind_a_comma(first: Sentence, second: Sentence) -> bool:
     return (
         is_named
         and both <= WRITES - _NEVER_BEHIND_A_COMMA
-        and not any(one <= both for one in _ARE_ONE)
+        and (second.said.has(_STUDIED_BESIDES) or not any(one <= both for one in _ARE_ONE))
         and (second.is_for_himself or not _has_words_for_others(first))
     )
 

@@ -64,6 +64,8 @@ def order_to_tell(said: Said) -> OrderToTell | None:
         return first if len(first.words) >= ENOUGH else None
     if said.speaker.offices and not said.speaker.roles and (head := _TO_NOBODY_NAMED.match(text)):
         words = text[head.end() :]
+        if any(one.name in words.partition("，")[0] for one in said.known()):
+            return None  # it may be they who are told
         return (
             OrderToTell("tells", [{TO: ALL}], [], words, names_nobody=True) if len(words) >= ENOUGH else None
         )

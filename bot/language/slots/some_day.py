@@ -64,8 +64,13 @@ def without_a_made_up_day(said: Said, intent: Intent, found: Sequence[Reading]) 
     ]
 
 
+_A_JOTTED_DAY = phrase(r"[0-9]{1,2}\.[0-9]")
+
+
 def names_some_day(words: str) -> bool:
     """冬至那天 points back at nothing."""
+    if _A_JOTTED_DAY.match(words):
+        return True
     return any(one[0][0] != "那" for way in (_THAT_HAS_BEEN, _THAT_IS_TO_COME) for one in way.finditer(words))
 
 
