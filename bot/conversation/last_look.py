@@ -22,6 +22,7 @@ from bot.language.context.framed_steps import stands_in_a_frame, under_its_headi
 from bot.language.context.his_pause import from_its_first_day
 from bot.language.context.in_one_run import is_easily_mistaken
 from bot.language.context.known_words import is_in_known_words
+from bot.language.context.left_to_work_out import is_left_to_work_out, likelier_day
 from bot.language.context.new_bounds import day_he_can_come
 from bot.language.context.not_to_be_done import bids_us_wait, is_not_to_be_done
 from bot.language.context.of_last_week import day_meant
@@ -106,6 +107,8 @@ def _is_of_something_else(message: Message) -> bool:
         return True
     if INSTEAD in message.slots and is_of_an_earlier_one(message.text):
         return True
+    if len(message.text) > BARE and message.alone and _is_left_to_work_out(message):
+        return True
     if len(message.text) > BARE and not message.answers:
         said = message.reader.marked(message.text, message.sender, message.at)
         if may_be_of_his_work(said, message.intent) or is_easily_mistaken(said, message.reading):
@@ -132,6 +135,12 @@ def _is_of_something_else(message: Message) -> bool:
         return message.alone and not message.answers and message.says(Cue.THOSE_TWO_BEFORE)
     is_no_report = message.says(ProblemCue.A_LATER_DAY) or message.says(DeedCue.TAKES_STOCK_OF_TALKS)
     return message.intent is Intent.LOG_TALK and is_no_report
+
+
+def _is_left_to_work_out(message: Message) -> bool:
+    return is_left_to_work_out(
+        message.reader.marked(message.text, message.sender, message.at), message.reading
+    )
 
 
 def _takes_the_nearest(message: Message) -> bool:
@@ -236,6 +245,14 @@ def as_it_is_meant(message: Message) -> Message:
         return replace(message, intent=Intent.QUERY_ITEMS, slots={"item": message.slots["item"]})
     if message.confirmed or message.tap is not None:
         return message
+    if (
+        message.intent in (Intent.LEAVE, Intent.LOG_STUDY)
+        and message.alone
+        and SHOWN_FIRST not in message.slots
+    ):
+        said = message.reader.marked(message.text, message.sender, message.at)
+        if day := likelier_day(said, message.reading):
+            return replace(message, slots={**message.slots, "date": str(day), SHOWN_FIRST: True})
     if message.intent in STEPS and not message.answers:
         said = message.reader.marked(message.text, message.sender, message.at)
         message = replace(message, slots=under_its_heading(said, message.reading).slots)
@@ -285,7 +302,7 @@ def _of_its_week(message: Message) -> Message:
 def needs_all_its_words(message: Message) -> bool:
     """Also those that the reader has left out: who takes whose place; behind a no, the shorter term or who is to decide; an aim."""
     said = message.reader.whole(message.text, message.sender, message.at)
-    return bool(
+    return _is_left_to_work_out(message) or bool(
         swapped(said) or term_instead(said) or plain_word.is_for_another(said) or may_only_be_meant(said)
     )
 
@@ -310,21 +327,18 @@ def _with_its_term(message: Message, said: Said) -> Message:
 
 
 def on_its_own_day(leave: Message, planned: Sequence[date]) -> Message:
-    """明天的学习和支委会都请假, where the one 支委会 that is planned is on a later day."""
+    """明天的学习和支委会都请假, where the one 支委会 that is planned is on a later day. On any other day it is shown first."""
     day = leave.slots.get("date")
     if (
         len(planned) != 1
-        or (day or "~") >= str(planned[0])
+        or day in (None, str(planned[0]))
         or leave.slots.get("event") in (None, Event.FRIDAY_STUDY)
     ):
         return leave
     said = leave.reader.marked(leave.text, leave.sender, leave.at)
     is_lent = len(list(said.values(DAY))) == 1 and said.event_code() != leave.slots["event"]
-    return (
-        replace(leave, slots={**leave.slots, "date": str(planned[0]), SHOWN_FIRST: True})
-        if is_lent
-        else leave
-    )
+    its_own = {"date": str(planned[0])} if is_lent and str(day) < str(planned[0]) else {}
+    return replace(leave, slots={**leave.slots, **its_own, SHOWN_FIRST: True})
 
 
 def _says_more(message: Message, said: Said) -> bool:

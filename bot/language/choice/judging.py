@@ -64,6 +64,7 @@ _I_STUDIED = phrase(f"我学了{LENGTH}")
 _AS_HIS_OWN_STUDY = phrase(
     f"^(?!.*[补缺落假吗不？]).*[算记](?:个|作|成|{DAY}的)?自学|补{NUMBER}?[笔条记登录]+(?:{DAY}的)?自学"
 )
+_COUNTS_AS_ABSENT = phrase("不能?算请假.*[记算]成?缺[席勤]")
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 """What says yes or no says it plainly."""
 CLEARLY = 1.0
@@ -115,6 +116,8 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         weights = _as_one(Intent.LEAVE, Intent.LOG_MEETING, weights)
     if said.speaker.offices and said.has(_THE_SAME_PEOPLE):
         weights = _as_one(Intent.LOG_MEETING, Intent.CHECK_IN, weights)
+    if said.has(_COUNTS_AS_ABSENT):
+        weights = _as_one(Intent.AMEND, Intent.REFUSE, weights)
     if said.has(_AS_HIS_OWN_STUDY):
         weights = _as_one(Intent.LOG_STUDY, Intent.MAKE_UP, weights)
     if not said.speaker.offices and said.has(_I_STUDIED) and not said.has(_WHO_CAME):

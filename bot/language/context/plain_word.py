@@ -51,6 +51,7 @@ _ONLY_SPEAKS_OF_IT = phrase("那件事|的事|[调发拿]给我|给我看|[查�
 _SETS_A_TERM = phrase(
     f"{LENGTH}|{PERIOD}|星期|礼拜|跨年|不[能得许]|减半|一半|太[长久晚迟]|只给|最多|[前内](?:必须|要|得|完成|改)"
 )
+_OF_ALL = phrase("都|全|均|统统|通通|一律|一[并起块]|所有|[俩仨]|[两三几][个条位张]|[他她]们")
 _GRANTS = frozenset({Intent.APPROVE, Intent.VERIFY_ITEM})
 _STEPS = {Intent.PLAN_ITEM: phrase(f"{NAME}|给[他她]"), Intent.EXTEND_ITEM: phrase("[延缓推]|宽限")}
 MUST_BE_PLAIN = _GRANTS | {Intent.REFUSE, Intent.RETURN_ITEM, *_STEPS}
@@ -77,6 +78,8 @@ def is_plain(said: Said, one: Reading, *, alone: bool) -> bool:
     ]
     if one.intent is Intent.RETURN_ITEM and alone and any(map(_PASSES_A_BRANCH.fullmatch, its_clauses)):
         return False
+    if one.slots.get("name") == "all":
+        its_clauses = [each for each in its_clauses if _OF_ALL.search(said.marks.plain(each))]
     of_any_day = one.intent in _GRANTS and "date" not in one.slots
     if of_any_day and any(_says_only(False, each, one) or "除" in each for each in its_clauses):
         return False
