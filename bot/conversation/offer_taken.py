@@ -30,15 +30,15 @@ def second_try(
     if not in_pieces.gives_particulars(said):
         return
     likeliest = waiting.waits(offer).choices[0]
-    if len(likeliest.readings) == 1 and (deed := likeliest.readings[0].intent) in WRITES - _NEED_NONE:
+    if len(likeliest.readings) == 1 and (deed := likeliest.readings[0].intent) in WRITES - _NOT_SO_TAKEN:
         taken = partial(_with_them, likeliest.label, message, goes_on, work)
         yield SecondTry(_leads_nowhere, taken, partial(_is_its_card, deed))
 
 
-_NEED_NONE = frozenset(
+_NOT_SO_TAKEN = frozenset(
     {Intent.AMEND, Intent.REVOKE, Intent.CHECK_IN, Intent.NOTIFY, Intent.PLAN_ITEM, Intent.PLAN_MEETING}
 )
-"""Or would make something of any."""
+"""They need no particulars, or would make a card of any."""
 
 
 def _leads_nowhere(usual: Tried) -> bool:

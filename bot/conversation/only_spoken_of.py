@@ -39,8 +39,7 @@ class WholeTurn(Protocol):
 def unless_it_is(message: Message, halves: Halves | None, answer: WholeTurn, work: Work) -> Reply:
     """In doubt it is shown first. What is said to a card, or as the unit has taught it, is not weighed here."""
     reader, text = message.reader, message.text
-    asks_something_else = halves is not None and halves.is_of_something_else
-    told = halves.told if halves is not None and asks_something_else else text
+    told = halves.told if halves is not None and halves.is_of_something_else else text
     weight = earnest.how_much_only_spoken_of(reader.whole(told, message.sender, message.at))
     is_typed = message.tap is None and message.attachment is None and not message.quoted
     if weight <= earnest.PERHAPS or not is_typed or waiting.current(message, work) is not None:

@@ -97,8 +97,8 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         return understanding
     found = _with_what_is_known(message, understanding, work, reader)
     is_told = [one.slots.get("kind") for one in found.readings] == [NOTED]
-    is_told = is_told or any(leave_ruled.INSTEAD_OF_RULING in one.slots for one in found.readings)
-    if not is_told and not any(
+    is_of_a_verdict = any(leave_ruled.INSTEAD_OF_RULING in one.slots for one in found.readings)
+    if not (is_told or is_of_a_verdict) and not any(
         _is_of_a_plan(one, message.today) or _is_of_a_service(one) for one in found.readings
     ):
         right = None if _asks_for_himself(message) else corrected(message, found, work)

@@ -57,11 +57,8 @@ def of_the_day_to_come(
     first = alone.readings[0] if len(alone.readings) == 1 else None
     if first is None or first.intent is not Intent.REVOKE or first.slots.keys() != {"date"}:
         return None
-    coming = (
-        as_days(said).other_day_of_that_name(taken)
-        if (taken := date.fromisoformat(first.slots["date"])) < said.today
-        else None
-    )
+    taken = date.fromisoformat(first.slots["date"])
+    coming = as_days(said).other_day_of_that_name(taken) if taken < said.today else None
     if coming is None or not leave.standing(work, message.sender, coming, coming) or said.asks:
         return None
     return Understanding((reading(Intent.REVOKE, date=coming, **{SHOWN_FIRST: True}),))

@@ -26,12 +26,9 @@ _A_VALUE = phrase(
 _SETS_IT = phrase(
     "(?:(?<![不还要])是[跟和]?|[改换挪推调放定记写算按][成为到在至作]?|更正为|顺延[到至]|不止.?[， ])约?$"
 )
-_PROPOSES_IT = phrase(f"(?:这个点|[记算开])?吧|的样子|才[对是]|左右[{PAUSE}]*$")
-_BEGINS, _IS_ALL = (
-    phrase(f"(?:^|[{PAUSE}])(?:差不多|大概|就)?$"),
-    phrase(f"{PART}?(?:的事?|那次)?(?:[{PAUSE}]|$)"),
-)
-"""A value that is a clause by itself is meant."""
+_BEGINS = phrase(f"(?:^|[{PAUSE}])(?:差不多|大概|那?就|还是|要不)?$")
+_IS_ALL = phrase(f"{PART}?(?:(?:这个点|[记算开])?吧|的样子|才[对是]|(?:的事?|那次|左右)?(?:[{PAUSE}]|$))")
+"""A value that is a clause by itself, or nearly, is meant."""
 _DENIES_IT = phrase("(?:不是|并?非|没有?|不到|不在)[跟和]?$")
 _IS_DENIED = phrase(f"的?[^{PAUSE}]{{0,4}}[不没]")
 _OWNS_UP = phrase(f"{TURNS.pattern}|[多少][报说]|草率|[又也]变了|[给帮].?改")
@@ -44,7 +41,7 @@ _KINDS = {
     Intent.LOG_TALK: phrase("谈"), Intent.LEAVE: phrase("请个?假"),
 }  # fmt: skip
 _ANSWER_FIRST = phrase(f"((?:{DAY}|{PART}|{TIME})+)[{PAUSE}]+[^{PAUSE}]{{2,14}}。?")
-_TAKES_IT_BACK = phrase("[删撤]|(?<!不)取消|作废")
+_DROPS_IT = phrase("[删撤]|(?<!不)取消|作废|再[想看说]")
 _DAYS = ("date", "from", "to", "until", "due_on")
 _PLACE_FOR = {
     "length": {Intent.LOG_STUDY, Intent.MAKE_UP, Intent.LOG_ACTIVITY, Intent.LOG_MEETING},
@@ -71,9 +68,9 @@ class _Named(NamedTuple):
 
 
 def may_be_one(said: Said) -> bool:
-    """A first look: it names a value, asks nothing, and neither adds a matter nor takes one back."""
+    """A first look: it names a value, asks nothing, and neither adds a matter nor drops one."""
     has_a_value = len(said.text) <= LONGEST and said.has(_A_VALUE)
-    return has_a_value and not any(map(said.has, (_ASKS, _IS_ONE_MORE, _TAKES_IT_BACK)))
+    return has_a_value and not any(map(said.has, (_ASKS, _IS_ONE_MORE, _DROPS_IT)))
 
 
 def after_all(said: Said, deed: Reading) -> AfterAll | None:
@@ -87,6 +84,8 @@ def after_all(said: Said, deed: Reading) -> AfterAll | None:
         return None
     if any(one.kind != meant[0].kind or one.is_denied for one in new):
         return None  # they tell which other record it is of
+    if (meant[0].kind == "who" or deed.intent is Intent.VERIFY_ITEM) and not owns_up:
+        return None  # it may as well be one more
     words = _in_words(said, meant[0])
     return AfterAll(f"改到{words}" if deed.intent is Intent.CANCEL_MEETING else f"不对，是{words}", owns_up)
 
@@ -99,6 +98,8 @@ def answer_first(said: Said) -> str:
 
 def _is_of_something_else(said: Said, deed: Reading) -> bool:
     """Of what goes out to others, a day may be one of its words."""
+    if not any(deed.intent in deeds for deeds in _PLACE_FOR.values()):
+        return True
     if deed.intent is Intent.NOTIFY and deed.slots.get("what") != "remind_me":
         return True
     of_another_meeting = any(
@@ -112,8 +113,7 @@ def _is_of_something_else(said: Said, deed: Reading) -> bool:
 def _named(said: Said) -> Iterator[_Named]:
     for found in _A_VALUE.finditer(said.text):
         before, behind = said.text[: found.start()], said.text[found.end() :]
-        is_set = bool(_SETS_IT.search(before) or _PROPOSES_IT.match(behind))
-        is_set = is_set or (_BEGINS.search(before) is not None and _IS_ALL.match(behind) is not None)
+        is_set = bool(_SETS_IT.search(before) or (_BEGINS.search(before) and _IS_ALL.match(behind)))
         is_denied = bool(_DENIES_IT.search(before) or (not is_set and _IS_DENIED.match(behind)))
         yield _Named(str(found.lastgroup), found[0], is_set and not is_denied, is_denied)
 
@@ -135,14 +135,12 @@ def _is_old(said: Said, one: _Named, deed: Reading) -> bool:
     day, hour = as_days(its).first(DAY), its.time()
     days = [date.fromisoformat(str(slots[name])) for name in _DAYS if name in slots]
     is_its_day = day is None or any(is_that_day(said, day, on) for on in days)
-    return is_its_day and (
-        hour is None
-        or (hour.at[3:] == slots.get("time", "")[3:] and _on_the_dial(hour.at) == _on_the_dial(slots["time"]))
-    )
+    return is_its_day and (hour is None or _on_the_dial(hour.at) == _on_the_dial(slots.get("time")))
 
 
-def _on_the_dial(hour: str) -> int:
-    return int(hour[:2]) % 12
+def _on_the_dial(hour: str | None) -> str | None:
+    """三点 may be 15:00."""
+    return hour and f"{int(hour[:2]) % 12}{hour[2:]}"
 
 
 def _value(said: Said, one: _Named) -> object:

@@ -24,7 +24,7 @@ _IN_SO_MANY_WORDS: Mapping[Intent, tuple[str, tuple[str, ...]]] = {
     Intent.REFUSE: _OF_A_REQUEST,
 }
 """Its words, and the values of which it needs one."""
-_TO_BE_WORKED_OUT = phrase(f"{PERIOD}|{NUMBER}、|那俩")
+_TO_BE_WORKED_OUT = phrase(f"{PERIOD}|{NUMBER}、|那(?:俩|{NUMBER})")
 _MAY_NOT_BE = phrase("不[确一]定|说不[准好]|没定|再请|再说")
 _WORDS = {intent: phrase(words) for intent, (words, _) in _IN_SO_MANY_WORDS.items()}
 

@@ -13,8 +13,9 @@ _WHICH = phrase("谁|哪[几些]|[有是](?:没有|不是|什么|啥|几)|[吗�
 _OF_A_CERTAIN_ONE = phrase(
     f"{NAME}|{ITEM}|{BRANCH}|{DAY}|{PERIOD}|怎么|为[啥什]|多久|要不要|催|提醒|还有就是|另外|顺便|[和与及+]"
 )
-_KINDS = (
-    (phrase("假"), "还有谁的假没批"),
+_BIDS_US_WAIT = phrase("(?<![^，。 ])[你先那]?等我(?![^，。 ]{1,3}的)")
+"""等我看看; not 等我批的."""
+_OF_PROBLEMS = (
     (phrase("延期"), "谁申请延期了"),
     (phrase("整改|完工|[验核]"), "待验收的有哪些"),
 )
@@ -25,7 +26,11 @@ def what_waits_for_him(said: Said) -> str:
     by, words = said.speaker, said.words
     if len(words) > LONGEST or not (by.offices or by.roles) or said.has(_OF_A_CERTAIN_ONE):
         return ""
-    if not (_WHICH.search(words) or WANTS_IT.search(words)):
+    if _BIDS_US_WAIT.search(words) or not (_WHICH.search(words) or WANTS_IT.search(words)):
         return ""
-    kinds = [question for its_word, question in _KINDS if its_word.search(words)]
-    return kinds[0] if kinds and (by.roles or "假" in words) else "" if kinds else "我的待办"
+    if "假" in words:
+        return "还有谁的假没批"
+    of_problems = next((question for its_word, question in _OF_PROBLEMS if its_word.search(words)), None)
+    if of_problems is None:
+        return "我的待办"
+    return of_problems if by.roles else ""

@@ -14,7 +14,8 @@ _STEPS_FROM_IT = {
     Intent.LOG_STUDY: phrase("(?:来回|早中?晚|两趟)[^，。]{0,5}各|分之|一半"),
     Intent.LEAVE: phrase("再?往[前后]一[周天]|[会课日]的?(?:第二天|[前后]一天)|周[1-5]到[2-7]"),
 }
-_NOW = phrase("刚|现在|这会|早上|[上中]午")
+_MAY_BE_TODAY = phrase("刚|现在|这会|早上|[上中]午|不是|[补假缺]|学习|[会课]")
+"""He points at today, or the other day is that of something else."""
 
 
 def is_left_to_work_out(said: Said, deed: Reading) -> bool:
@@ -31,6 +32,6 @@ def likelier_day(said: Said, deed: Reading) -> date | None:
     if len(named) != 1 or past is None or not 0 < (said.today - past).days <= LATELY:
         return None
     is_unlikely = (
-        ahead > FAR_OFF if deed.intent is Intent.LEAVE else not ahead and not _NOW.search(said.words)
+        ahead > FAR_OFF if deed.intent is Intent.LEAVE else not ahead and not _MAY_BE_TODAY.search(said.words)
     )
     return past if is_unlikely else None

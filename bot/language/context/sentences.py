@@ -123,14 +123,18 @@ def in_full(before: Said, said: Said, deeds_before: Callable[[], Sequence[Readin
     if len(people) == 1 and not re.search(f"{NAME}|{KIN}", said.text):
         words = said.marks.plain(_HE.sub(people.pop(), said.text, count=1))
     if that_day := _THAT_DAY.match(words):
-        planned = [one.slots for one in deeds_before() if one.intent in _OF_PLANS and "date" in one.slots]
+        planned = [_its_day(one) for one in deeds_before() if one.intent in _OF_PLANS and "date" in one.slots]
         if len(planned) == 1:
-            on = date.fromisoformat(planned[0].get("to", planned[0]["date"]))
-            on -= timedelta(days=bool(that_day["eve"]))
+            on = planned[0] - timedelta(days=bool(that_day["eve"]))
             words = f"{on.month}月{on.day}日{words[that_day.end() :]}"
         elif len(days) == 1 and not that_day["eve"]:
             words = days.pop() + words[that_day.end() :]
     return words if words != said.words else ""
+
+
+def _its_day(plan: Reading) -> date:
+    moved_to = plan.slots.get("to") if plan.intent is Intent.MOVE_MEETING else None
+    return date.fromisoformat(moved_to or plan.slots["date"])
 
 
 # ---------------------------------------------------------------------- whether it stands apart
