@@ -4,7 +4,8 @@ import pytest
 
 from bot.language.cards.after_all import after_all, may_be_one
 from bot.language.intents import Intent, Reading
-from tests.language.test_plain_forms import THURSDAY, reader, roster
+from learning.examples import reader, roster
+from tests.language.test_plain_forms import THURSDAY
 
 STUDY = Reading(Intent.LOG_STUDY, {"date": "2026-12-16", "minutes": 60})
 LEAVE = Reading(Intent.LEAVE, {"date": "2026-12-18", "event": "friday_study"})
