@@ -122,8 +122,7 @@ def _is_of_what_is_owed(order: OrderToTell, words: Said, read: Reading) -> bool:
     if _SIGNS_IN.search(order.words):
         return read.intent is Intent.NOTIFY and words.glance(Tense.FUTURE) in (None, words.today)
     its_word = _OWED_BY_NAME.get(str(read.slots.get("what")))
-    is_for_all = order.verb == "tells" and order.circles == [{TO: ALL}]
-    if its_word and its_word.search(order.words) and not words.has(_TO_SOMEBODY) and not is_for_all:
+    if its_word and its_word.search(order.words) and not words.has(_TO_SOMEBODY) and not order.names_nobody:
         return True
     has_a_note = (
         "note" in read.slots
