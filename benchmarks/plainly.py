@@ -105,7 +105,9 @@ class Chat:
     def says(self, who: Person, text: str) -> Reply:
         work, address = self.work, Address(COURT.home, who.account)
         work.at += BETWEEN
-        heard = self._dialogue.hear(Incoming(f"{work.at:%X}", address, work.at, text), work.people.roster())
+        heard = self._dialogue.hear(
+            Incoming(f"{work.at:%F %X}", address, work.at, text), work.people.roster()
+        )
         if heard.sense.only_reads:
             self._dialogue.remember(heard, work)
         reply = self._dialogue.turn(heard, work)

@@ -101,7 +101,10 @@ def _hours(message: Message, work: Work, first: date, last: date) -> str:
         return f"{credited}。您经批准免于参加，不考核学时，也不影响支部得分。"
     if message.sender.is_mobile(message.today):
         credited = f"名册上您是流动在外，不算在应到里，不对的话请找{whom.office(message)}。{credited}"
-    if first != date(message.today.year, 1, 1) or needed is None:
+    is_a_year = first == date(first.year, 1, 1) and (
+        first.year == message.today.year or last == date(first.year, 12, 31)
+    )
+    if not is_a_year or needed is None:
         return f"{credited}。"
     rest = f"还差{wording.number(rounded(needed - had))}学时" if needed > had else "已达标"
     return f"{credited}，全年要求{wording.number(rounded(needed))}学时，{rest}。"

@@ -61,7 +61,7 @@ class ChangeByChange:
 
     @property
     def _shown(self) -> Values:
-        return _facts(self._matter.slots)
+        return facts_of(self._matter.slots)
 
     def _changes(self) -> Changes | None:
         message, card = self.message, self.card
@@ -77,7 +77,7 @@ class ChangeByChange:
             for words in changes.each:
                 before = now
                 with suppress(Unwanted), self.work.savepoint():
-                    now = _facts(self._card_of(partial(self.goes_on, words, is_pieced=True)).waits[0].slots)
+                    now = facts_of(self._card_of(partial(self.goes_on, words, is_pieced=True)).waits[0].slots)
                 has_all = has_all and now != before
         return now, has_all
 
@@ -86,7 +86,7 @@ class ChangeByChange:
         if not self._is_the_same_matter(whole):
             is_one_more = any(one.intent is self._matter.intent for one in whole.waits)
             return now if has_all and (changes.is_outright or not is_one_more) else None
-        as_a_whole = _facts(whole.waits[0].slots)
+        as_a_whole = facts_of(whole.waits[0].slots)
         if not has_all:
             is_a_card = whole.reply.text.startswith(("【请确认】", waiting.unchanged(self.card)))
             is_ignored = changes.each[1:] and whole.reply.text == waiting.keeps_waiting(self.card)
@@ -127,7 +127,7 @@ def is_before_him(message: Message, card: Pending, work: Work) -> bool:
     return proposes(last) or f"“{card.shown}”" in last
 
 
-def _facts(slots: Slots) -> Values:
+def facts_of(slots: Slots) -> Values:
     return {name: one for name, one in slots.items() if name not in _NO_FACTS}
 
 

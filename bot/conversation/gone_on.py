@@ -91,8 +91,10 @@ def is_of_more_problems(alone: Understanding, waits: Waiting) -> bool:
     """2号3号都弄完了, beside the card of one: a card of its own, without the words that were said of that one."""
     card, *others = waits.readings
     named = [one for one in alone.readings if one.intent is card.intent and "item" in one.slots]
-    is_plain = alone.asked is None and len(named) == len(alone.readings) > 1
-    return is_plain and not others and card.intent is Intent.SUBMIT_ITEM
+    is_plain = (alone.asked is None or card.intent is Intent.VERIFY_ITEM) and len(named) == len(
+        alone.readings
+    ) > 1
+    return is_plain and not others and card.intent in (Intent.SUBMIT_ITEM, Intent.VERIFY_ITEM)
 
 
 def is_of_the_reminder_shown(alone: Understanding, waits: Waiting, settled: Settled) -> bool:

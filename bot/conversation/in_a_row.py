@@ -34,6 +34,7 @@ from bot.language.intents import WRITES, Intent, PartSaid, Reading, Settled, Set
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.slots.fills import OF_ITEMS
+from bot.language.slots.telling import only_wants_them_told, to_be_told
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -91,6 +92,8 @@ class InARow:
             return but_one
         if yes is not None and not yes.firm and self._decides() and wants_something_first(yes.rest):
             return self._before_the_yes(yes.rest)
+        if yes is not None and (announced := self._to_be_told(yes.rest)):
+            return announced
         follows = self._behind(yes) if yes is not None else Rest.OF_THE_CARD
         if yes is not None and follows is not Rest.OF_THE_CARD:
             return self._confirmed(yes.rest if follows is Rest.A_MATTER else "")
@@ -121,6 +124,16 @@ class InARow:
         ]
         return together(replace(self.message, text="", answers=True), verdicts, self.work)
 
+    def _to_be_told(self, rest: str) -> Reply | None:
+        """行，顺便通知下支委, of a meeting to come: a yes, and its own notice goes out."""
+        card = waiting.waits(self.pending).readings
+        told = tuple(to_be_told(card))
+        if told == card or not only_wants_them_told(clean(rest)):
+            return None
+        return what_comes_of_it(
+            self.message, self._alone(rest)[1], self.pending, Settled(Settles.CONFIRM, told), self.work
+        )
+
     def _before_the_yes(self, rest: str) -> Reply | None:
         """确认，孙涛不批，高翔批: what he says of each is dealt with first, and the card waits for the others."""
         first = self.goes_on(rest)
@@ -149,6 +162,12 @@ class InARow:
         if yes.firm and not yes.turns and rest.says(Cue.ONLY_THIS_ONCE):
             return Rest.TALK
         meant, to_card = self._meant(rest, alone), self.settles(rest, alone, self.pending, self.work)
+        if (
+            yes.firm
+            and [one.slots.get("kind") for one in meant.readings] == ["stands"]
+            and not mood.asks(yes.rest)
+        ):
+            return Rest.TALK  # 这回可记好了啊
         is_another = self._is_another(meant) and (meant.asked is None or yes.turns)
         if not (yes.firm or yes.turns or _follows_a_mild_yes(yes.rest, meant)) or self._is_on_it(meant):
             return Rest.OF_THE_CARD

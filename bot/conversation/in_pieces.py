@@ -86,7 +86,7 @@ class Pieces:
             and not how_it_went.has_ended_it(reply.text)
             and in_pieces.may_begin(piece)
             and is_his_own(message)
-            and (not only_wants_to_know(piece) or how_it_went.has_no_answer(reply.text))
+            and (not self._asks(piece) or how_it_went.has_no_answer(reply.text))
         )
         if is_open and in_pieces.may_be_kept(words):
             self.work.pending.put(
@@ -94,6 +94,12 @@ class Pieces:
             )
         else:
             forget(message, self.work)
+
+    def _asks(self, piece: str) -> bool:
+        is_for_a_rule = [one.intent for one in self.alone.readings] == [Intent.QUERY_RULE] and mood.asks(
+            piece
+        )
+        return is_for_a_rule or only_wants_to_know(piece)
 
     def _what_goes_on(self, piece: str, reply: Reply) -> str:
         if not self.before or how_it_went.takes_the_place_of_another(reply.text):

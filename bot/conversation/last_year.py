@@ -34,12 +34,13 @@ from bot.store.ratings import LATEST_MONTH
 from bot.store.work import Work
 
 _OF_POINTS = frozenset({Intent.QUERY_STANDING, Intent.QUERY_GAP, Intent.QUERY_RANKING, Intent.QUERY_WHAT_IF})
+_GO_BY_A_TIME = frozenset(Intent) - WRITES - {Intent.WHOAMI, Intent.QUERY_RULE, Intent.OTHER, Intent.HELP}
 _YEARLY = frozenset({"talk", "pledge", "hours", "volunteering", "training", "owed", "lectured"})
 _OF_A_WHOLE_YEAR = frozenset(
     {"ledger", "minutes", "hours", "duties", "talks", "dues", "services", "friday_study"}
 )
 _DEEDS = frozenset({Intent.LOG_MEETING, Intent.LOG_TALK, Intent.LOG_ACTIVITY})
-LAST_OF_DECEMBER = 31
+LAST_OF_DECEMBER, LAST_FEW = 31, 12
 WHICH_DAY = "请问是去年几月几日？今年做的请说今年的日子，计入今年。"
 
 
@@ -80,9 +81,23 @@ def where_it_is_meant(message: Message, found: Understanding, work: Work) -> Und
     # to the organ the stars to come are last year's
     has_just_begun = message.today.month == 1 and all(_is_of_others(message, one) for one in found.readings)
     is_being_rated = bool(message.sender.roles) and (has_just_begun or message.says(Cue.STAR_RATING))
-    if not (is_named or ((is_being_rated or _was_spoken_of(message, work)) and is_open(message, work))):
+    if not (is_named or ((is_being_rated or _is_at_it(message, work)) and is_open(message, work))):
         return found
     return replace(found, readings=tuple(_of_year(one, message.today.year - 1) for one in found.readings))
+
+
+def as_he_has_said(message: Message, words: str) -> str:
+    """A question that has been put into other words is still of last year."""
+    if message.today.month > LATEST_MONTH or not message.particulars.names_the_year_before(
+        message.today.year
+    ):
+        return words
+    said = message.reader.marked(words, message.sender, message.at)
+    read = message.reader.closely(words, message.sender, message.at)
+    is_open = not which_year.names_another_time(said) and not which_year.names_last_year(
+        words, message.today.year
+    )
+    return f"去年{words}" if is_open and all(map(_is_of_a_year, read.readings)) else words
 
 
 def _of_its_last_days(found: Understanding, year: int) -> Understanding | None:
@@ -101,7 +116,7 @@ def _of_its_last_days(found: Understanding, year: int) -> Understanding | None:
 def with_its_year(message: Message, found: Understanding, reply: Reply) -> Reply:
     """1月, asked about in December, may be the one that is to come."""
     periods = [
-        one.slots["period"] for one in found.readings if "period" in one.slots and one.intent not in WRITES
+        one.slots["period"] for one in found.readings if "period" in one.slots and one.intent in _GO_BY_A_TIME
     ]
     if len(periods) != 1 or reply.card is not None or not reply.text:
         return reply
@@ -165,6 +180,17 @@ def _was_spoken_of(message: Message, work: Work, *names: str) -> bool:
     return replies.is_of_year(shown, message.today.year - 1) and (
         not names or any(one in shown for one in names)
     )
+
+
+def _is_at_it(message: Message, work: Work) -> bool:
+    """What he has entered for it since, and what was not understood, does not end the subject."""
+    year = message.today.year - 1
+    for answer, _ in work.inbox.answers(str(message.address), message.at - FRESH, LAST_FEW):
+        if replies.is_of_year(answer.text, year):
+            return True
+        if not (replies.is_no_answer(answer.text) or which_year.is_entered_late(answer.text, message.today)):
+            return False
+    return False
 
 
 def _done_then(message: Message, found: Understanding, said: Said, work: Work) -> Understanding:

@@ -53,6 +53,8 @@ def by_name(message: Message, alone: Understanding, work: Work) -> tuple[Message
         return None
     if not pronouns.has_words_for_him(said) and _is_his_own(message, alone, work):
         return None
+    if any(one.slots.get("notify") for one in alone.readings):
+        return None  # 你告诉他们一声, of a meeting: those who are due at it
     if message.sender.roles and [one.slots.get("what") for one in alone.readings] == ["members"]:
         return None  # 他们有多少党员 is of a branch
     text = pronouns.spelled_out(said, word, names)

@@ -96,16 +96,18 @@ def is_to_the_group(message: Message, waits: Pending | None, work: Work) -> bool
 
 
 def is_done(message: Message, card: Pending, work: Work) -> bool:
-    """He has taken another step in its problem since, or granted its leave: its yes would be to something that is over."""
+    """He has taken another step in each of its problems since, or granted its leave: its yes would be to something that is over."""
     if all(kept["intent"] == Intent.APPROVE and "name" in kept["slots"] for kept in card.readings):
         since = work.inbox.answers(str(message.address), card.asked_at, waiting.LAST_FEW)
         granted = "".join(one.text.partition("\n")[0] for one, _ in since if one.text.startswith("已批准："))
         if all(kept["slots"]["name"] in granted for kept in card.readings):
             return True
     items = [kept["slots"].get("item") for kept in card.readings]
-    case = work.cases.get(items[0]) if len(items) == 1 and isinstance(items[0], str) else None
-    steps = case.steps if case is not None else ()
-    return any(one.by == message.sender.account and one.at > card.asked_at for one in steps)
+    cases = (work.cases.get(one) if isinstance(one, str) else None for one in items)
+    return all(
+        case and any(one.by == message.sender.account and one.at > card.asked_at for one in case.steps)
+        for case in cases
+    )
 
 
 def as_its_own(

@@ -19,6 +19,7 @@ _WHEN = {
     Intent.LOG_ACTIVITY: ("date",),
     Intent.LOG_DUES: ("month",),
     Intent.NOTIFY: ("date", "time"),
+    **dict.fromkeys((Intent.VERIFY_ITEM, Intent.SUBMIT_ITEM, Intent.ACKNOWLEDGE_ITEM), ("item",)),
 }
 """What tells two of a kind apart."""
 

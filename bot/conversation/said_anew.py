@@ -44,6 +44,8 @@ def asked_anew(
     ):
         return None  # 十一支部书记是谁 names its own
     said, before = _marked(message, message.text), _marked(message, last.question)
+    if waits is not None and any(one.name in str(waits.readings) for one in said.known()):
+        return None  # it is of him about whom we have asked
     if (problems := _other_problems(message, alone, said, last, work)) is not None:
         return problems
     if (

@@ -14,7 +14,7 @@ from bot.conversation.joining import joined
 from bot.conversation.router import Message
 from bot.language.choice.offering import CARDS
 from bot.language.context.recalling import GO_ON
-from bot.language.intents import SHOWN_FIRST, Intent
+from bot.language.intents import SHOWN_FIRST, Intent, Slots
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.text.likeness import are_alike
@@ -141,12 +141,18 @@ def _is_the_same(new: Pending, old: Pending) -> bool:
 def _is_one_matter(one: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
     these, those = one["slots"], other["slots"]
     differs = any(these[name] != those[name] for name in _WHICH if name in these and name in those)
+    if one["intent"] == other["intent"] == Intent.NOTIFY:  # a reminder in our words is no notice in his
+        differs = differs or (these.get("what") != those.get("what") and not _go_to_the_same(these, those))
     alike = "text" not in these or are_alike(these["text"], those.get("text", ""))
     one_meeting = (
         all(name in these and name in those for name in ("event", "date"))
         and these["date"][5:] == those["date"][5:]
     )
     return (one["intent"] == other["intent"] or one_meeting) and not differs and alike
+
+
+def _go_to_the_same(these: Slots, those: Slots) -> bool:
+    return any(name in these and these[name] == those.get(name) for name in ("names", "to"))
 
 
 def _place(message: Message, at: int) -> str:

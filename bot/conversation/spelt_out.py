@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from bot import wording
 from bot.affairs import problems
 from bot.affairs.study import is_study_day
+from bot.conversation import yes_by_name
 from bot.conversation.by_themselves import noted
 from bot.conversation.hearing import Heard, Listener, Sense
 from bot.conversation.last_exchange import FRESH
@@ -42,6 +43,8 @@ from bot.language.text.normalise import clean
 from bot.store.work import Work
 
 A_MONTH, A_YEAR = 28, 360
+A_CHOICE = 4
+"""Characters: 1可以."""
 NO, UNDO = "取消", "撤销"
 _OF_A_PLAN = frozenset({Intent.PLAN_MEETING, Intent.MOVE_MEETING})
 _ONLY_ITS_BEGINNING = "预告只记开始时间，不记几点结束，这句话没有改动它。要让大家知道，请说“通知大家：……”。"
@@ -49,6 +52,7 @@ _ONLY_ITS_BEGINNING = "预告只记开始时间，不记几点结束，这句话
 
 def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
     for way in (
+        _as_a_yes,
         _for_no_rule,
         _as_an_answer,
         _of_who_has_it,
@@ -79,6 +83,10 @@ def _as_if_said(words: str, heard: Heard, listener: Listener) -> Heard:
 def _shown_last(heard: Heard, work: Work) -> str:
     last = work.inbox.last_answer(str(heard.incoming.address), heard.incoming.at - FRESH)
     return last[0].text if last is not None else ""
+
+
+def _as_a_yes(heard: Heard, listener: Listener, work: Work) -> Heard:
+    return _as_if_said(yes_by_name.in_a_word(heard, listener, work), heard, listener)
 
 
 def _for_no_rule(heard: Heard, _listener: Listener, work: Work) -> Heard:
@@ -124,7 +132,9 @@ def _with_their_signs(heard: Heard, listener: Listener, work: Work) -> Heard:
     cases = problems.visible(work, by)
     numbers = {one.item.number for one in cases if one.stage is Stage.SUBMITTED or one.request is not None}
     is_by_place = [*work.cases.shown(str(incoming.address), incoming.at - FRESH)]
-    if work.pending.get(str(incoming.address)) or not all(map(str.isdigit, is_by_place)):
+    waiting = work.pending.get(str(incoming.address))
+    may_choose = waiting is not None and not (is_a_guess(waiting) and len(words) > A_CHOICE)
+    if may_choose or not all(map(str.isdigit, is_by_place)):
         return heard
     return _as_if_said(with_their_signs(clean(words), numbers), heard, listener)
 

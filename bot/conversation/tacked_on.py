@@ -9,7 +9,7 @@ from bot.conversation.router import Message
 from bot.language.context.tacked_on import TackedOn, tacked_on
 from bot.language.intents import SAID, SHOWN_FIRST, WRITES, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.slots.nudging import WORDS
-from bot.language.text.likeness import are_alike
+from bot.language.slots.telling import goes_with_the_notice
 from bot.language.text.normalise import clean
 from bot.store.work import Work
 
@@ -91,7 +91,7 @@ def _has_both(usual: Sequence[Reading], first: PartSaid, second: PartSaid) -> bo
     one, other = first.understanding.readings[-1], second.understanding.readings[0]
     words = str(other.slots.get(WORDS, ""))
     goes_along = words and any(
-        each.slots.get("notify") and are_alike(words, each.slots.get("note", words)) for each in usual
+        each.slots.get("notify") and goes_with_the_notice(words, each) for each in usual
     )
     return bool(goes_along) or {_kind(one), _kind(other)} <= set(map(_kind, usual))
 

@@ -11,41 +11,34 @@ from bot import refusals, wording
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, TAKE_YOUR_TIME, Incoming, Reply
 from bot.conversation import (
-    about_it,
     among_cards,
     answer_and_change,
     asked_along,
     asked_back,
-    asked_politely,
     binding,
     called_off,
     faults_changed,
-    in_a_few_words,
     in_a_group,
     in_pieces,
     just_shown,
     last_exchange,
     last_question,
+    last_year,
     loosely_changed,
     matter_in_hand,
     meant,
     not_of_it,
-    offer_taken,
-    one_more_card,
     only_spoken_of,
     open_question,
-    other_fridays,
     out_of_sight,
     pages,
-    reason_after,
     said_anew,
     same_subject,
     set_aside,
     short_question,
-    task_given,
     thread_kept,
+    told_beside_it,
     unanswered,
-    value_after_all,
     waiting,
     what_follows,
     while_asked,
@@ -82,7 +75,9 @@ from bot.conversation.one_after_another import OneAfterAnother, may_be_several
 from bot.conversation.put_off import at_another_moment, not_out_yet
 from bot.conversation.redrafting import with_other_words
 from bot.conversation.router import Message, Router
+from bot.conversation.row_apart import RowApart
 from bot.conversation.scene import takes_back
+from bot.conversation.second_tries import second_tries
 from bot.conversation.second_try import or_rather
 from bot.conversation.settled import what_comes_of_it
 from bot.conversation.spelt_out import spelt_out
@@ -144,9 +139,14 @@ class Dialogue:
             found = each and each.answered(may_write=may_write)
             return found or self._as_one(heard, work, may_write=may_write, is_pieced=is_pieced)
 
+        def alone(words: str) -> Reply:
+            return self._alone(self.hear(replace(heard.incoming, text=words), heard.roster), work)
+
         if not may_write or heard.sense.meant is not None:
-            return answer(is_pieced=False)
-        return only_spoken_of.unless_it_is(message, heard.sense.halves, answer, work)
+            reply = answer(is_pieced=False)
+        else:
+            reply = only_spoken_of.unless_it_is(message, heard.sense.halves, answer, work)
+        return told_beside_it.rather_than(reply, message, alone, work, may_write=may_write)
 
     def _alone(self, heard: Heard, work: Work) -> Reply:
         if heard.sense.only_reads:
@@ -226,6 +226,7 @@ class Dialogue:
         if waits is not None and (
             told := while_asked.answered(message, waits, work)
             or answer_and_change.answered(message, waits, goes_on, work)
+            or RowApart(message, waits, goes_on, work).answered()
         ):
             return told
         if waits is not None and not_of_it.is_a_remark_beside_it(message, waits):
@@ -234,21 +235,7 @@ class Dialogue:
             with work.savepoint():
                 return own_matter(message, alone, work)
         pieces = in_pieces.Pieces(message, alone, before, waits, work)
-        others = [
-            *called_off.the_record(message, work),
-            *(asked_politely.as_an_order(message, goes_on) if waits is None else ()),
-            *other_fridays.second_try(message, waits, work),
-            *in_a_few_words.second_tries(message, waits, goes_on, work),
-            *value_after_all.second_try(message, waits, goes_on, work),
-            *offer_taken.second_try(message, waits, goes_on, work),
-            *reason_after.second_try(message, waits, work),
-            *one_more_card.second_try(message, waits, work),
-            *pieces.second_try(),
-            *matter_in_hand.as_weighed(message, alone, work),
-            *task_given.to_be_told(message, work),
-            *(about_it.second_tries(message, goes_on, work) if waits is None else ()),
-            *(asked_politely.as_a_question(message, goes_on) if waits is None else ()),
-        ]
+        others = second_tries(message, alone, waits, pieces, goes_on, work)
         usual = partial(or_rather, message, lambda: self._in_context(message, sense, work), others, work)
         if sense.only_asks and not is_of_what_waits(message, before, work, may_write=True):
             usual = partial(self._as_a_question, message, alone, work)
@@ -382,6 +369,7 @@ class Dialogue:
 
     def _goes_on(self, message: Message, work: Work, words: str, *, is_pieced: bool = False) -> Reply:
         """Some of its words, as a message that follows it."""
+        words = last_year.as_he_has_said(message, words)
         heard = self.hear(Incoming(message.id, message.address, message.at, words), message.roster)
         heard = heard._replace(sense=heard.sense.otherwise or heard.sense)  # it needs its scene
         part = replace(

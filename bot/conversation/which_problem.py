@@ -212,8 +212,11 @@ def _by_number(message: Message, work: Work, number: str, fits: Fits) -> Meant |
     shown = work.cases.shown(str(message.address))
     place = int(number) if number.isdecimal() else 0
     placed = work.cases.get(shown[place - 1]) if 1 <= place <= len(shown) else None
-    if coded is not None and coded.open and not fits(coded) and _says_number(message.text, number):
-        placed = None  # 2号 is that problem, though it is not so far yet, and not the second of a list
+    has_its_own = placed is not None and placed.item.number.isdecimal()
+    if coded and (coded.open or has_its_own) and not fits(coded) and _says_number(message.text, number):
+        placed = (
+            None  # 2号 is that problem, though it is not so far yet or is over, and not the second of a list
+        )
     either = {case.item.number: case for case in (coded, placed) if case is not None}
     fitting = [case for case in either.values() if fits(case)]
     # what was confirmed was proposed by its number, not by a place

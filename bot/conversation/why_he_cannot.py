@@ -42,6 +42,8 @@ def of_those_offered(alone: Understanding, waits: Waiting) -> Settled | None:
     leaves = [
         one.readings for one in waits.choices if [each.intent for each in one.readings] == [Intent.LEAVE]
     ]
+    if not waits.choices and waits.question.startswith("要请") and waits.readings[0].intent is Intent.LEAVE:
+        leaves = [waits.readings]
     if len(leaves) != 1 or alone.readings != (Reading(Intent.LEAVE),):
         return None
     return Settled(Settles.ANSWER, tuple(map(shown_first, leaves[0])))

@@ -29,3 +29,10 @@ def instead_of_that(text: str) -> str:
     """不是催办。通知雷震：…; 不是开会的事儿是催整改: what is wanted in the place of what was shown."""
     found = _NOT_THAT.fullmatch(text.strip())
     return found["rest"] if found is not None else ""
+
+
+_NOT_THIS_ONE = phrase("^(?:不[是对要](?:[这呢]一?[个条])?|[这那]一?[个条]不要了?)[，。！ ]+")
+
+
+def without_its_no(words: str) -> str:
+    return _NOT_THIS_ONE.sub("", words)

@@ -3,7 +3,7 @@
 import re
 
 from bot.language.intents import Intent, Reading, Understanding
-from bot.language.marking.marks import DAY, PERIOD, TIME
+from bot.language.marking.marks import DAY, ITEM, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -14,7 +14,7 @@ _ONE_MORE = phrase("[也又][要再]?[开上搞办](?![庭展始班])|还[开上
 _ANOTHER_FAULT = phrase("^(?:还有|另外?|下)一[个条]|支部(?:的|存在的|，)问题[是：]")
 _ONE_MORE_REMINDER = phrase("^(?:再|另外，?)提醒我")
 _ALSO_THEN = phrase(
-    f"(?:{DAY}|{TIME}|{PERIOD})[^，。]{{0,3}}(?:[也又]|再(?=[来加定设催叫喊]|提醒|开.[个次场]))|^(?:再[加来定设]|另外?[，加]?)[一个条次]*(?:{DAY}|{TIME}|{PERIOD})"
+    f"(?:{DAY}|{TIME}|{PERIOD}|{ITEM})[^，。]{{0,3}}(?:[也又]|再(?=[来加定设催叫喊]|提醒|开.[个次场]))|^(?:再[加来定设]|另外?[，加]?)[一个条次]*(?:{DAY}|{TIME}|{PERIOD})"
 )
 _IS_A_CHANGE = phrase("不|没|错|[改换挪推调]|提前|应该|其实|也[行成好可]|开庭|出差|有事|再(?:开|上|搞)吧?$")
 

@@ -17,7 +17,7 @@ _IN_SO_MANY_WORDS: Mapping[Intent, tuple[str, tuple[str, ...]]] = {
         f"^(?=.*[学看读听刷念啃翻]).*(?:打卡|{STUDIED_HERE.pattern})|(?:^|[，。 又就才只]|{DAY}|{PART})学了{LENGTH}(?:$|[，。 ])",
         ("minutes",),
     ),
-    Intent.LEAVE: ("请个?假|学习.{0,3}[去来]不了|[去来]不了学习", ("date", "from")),
+    Intent.LEAVE: ("请个?假|补.{0,16}[病事公]假|学习.{0,3}[去来]不了|[去来]不了学习", ("date", "from")),
     Intent.LOG_TALK: ("谈心|交心", ("names",)),
     Intent.EXTEND_ITEM: ("延|宽限", ("until", "days")),
     Intent.APPROVE: _OF_A_REQUEST,

@@ -12,7 +12,7 @@ from functools import cached_property
 
 from bot.language.intents import SAID, Intent, Reading
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import ANY_MARK, MarkKind, kind_of
+from bot.language.marking.marks import ANY_MARK, NUMBER, MarkKind, kind_of
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -71,6 +71,9 @@ _IS_ANOTHER = phrase("也|还[有是要得]|一[起块并]|漏|忘")
 _SENDS_ALL = phrase("(?<![个条件俩])(?:都|全部?)(?:不?[要用])?发")
 _GO_OUT = (Intent.NOTIFY, Intent.ADD_FINDING)
 _BOTH = phrase(f"(?:[两二2]{_ONE}|俩)?都要[了的吧啊。！]*")
+_BOTH_AND_A_GRUMBLE = phrase(
+    f"(?:{NUMBER}{_ONE}?)?都要[了的吧啊呀]*[，。！ ]+(?:[你咋怎]|为[啥什]|别)[^，。]{{0,8}}[顶挤冲代漏丢没][^，。]{{0,6}}[。？！]?"
+)
 _POINTS_BACK = phrase("[前上][面头边]|先前|之前|最开始|刚|方才|那一?[个条则俩两]|还是")
 _MAY_BE = phrase(
     "都|一[起块并]|全[要发下记]|俩|[前上后头][面头边一]|先前|之前|刚|方才|那一?[个条则]|也[要发记给]|照[常发排]|漏了"
@@ -132,6 +135,8 @@ def points_back(words: str) -> bool:
 def sorted_out(said: Said, cards: Sequence[Unconfirmed], *, last_waits: bool) -> Sorted | None:
     """None where the words are not of these cards, or say more than yes and no of them."""
     words = said.words
+    if last_waits and len(cards) > 1 and _BOTH_AND_A_GRUMBLE.fullmatch(said.text):
+        return Sorted(frozenset(range(len(cards))[-2:]), frozenset())
     if len(words) > LONGEST or _CHANGES.search(words) or not _VERDICT.search(words):
         return None
     if words.rstrip("。！") == BOTH and last_waits:

@@ -1,6 +1,7 @@
 """今天开了支委会，全到，这个月还差什么: the words that tell of a deed, and those that ask something [decision 135]."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import takewhile
 from typing import NamedTuple
 
 from bot.domain.activity import EVENT_NAMES, Event
@@ -132,6 +133,14 @@ def halves(said: Said) -> Iterator[Halves]:
             is_set_off = _JOINT.match(asked) is not None
             is_between = first > 0 and asking[-1] < len(clauses) - 1
             yield Halves(told, _LEADS_IN.sub("", asked, 1).rstrip("，。； \n"), is_set_off, is_between)
+
+
+def before_his_question(said: Said) -> str:
+    """What he tells first; empty where that is only supposed, or he asks nothing."""
+    clauses = _CLAUSE.findall(said.words)
+    told = "".join(takewhile(lambda one: not _asks(one), clauses))
+    is_told = told != said.words and not mood.supposes(told) and not mood.forwarded(said.words)
+    return _without_a_joint(told) if is_told else ""
 
 
 def _with_a_lookup(said: Said, clauses: Sequence[str]) -> Iterator[Halves]:

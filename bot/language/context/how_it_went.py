@@ -87,6 +87,16 @@ def is_a_card(shown: str) -> bool:
     return "【请确认】" in shown
 
 
+def shows_it_in_vain(shown: str) -> bool:
+    """Of a card that is as it was."""
+    return shown.startswith(("【请确认】", "没有看出要改"))
+
+
+def rows_of_a_card(shown: str) -> list[str]:
+    """A line for each of its matters, then its remarks."""
+    return shown.partition("【请确认】")[2].splitlines()
+
+
 def is_only_a_card(shown: str) -> bool:
     return shown.startswith("【请确认】") and shown.rpartition("\n")[2].startswith("确认请回复")
 

@@ -12,6 +12,7 @@ from bot.language.phrase import phrase
 LATELY, FAR_OFF = 7, 20
 _STEPS_FROM_IT = {
     Intent.LOG_STUDY: phrase("(?:来回|早中?晚|两趟)[^，。]{0,5}各|分之|一半"),
+    Intent.CHECK_IN: phrase("也补[了完]|补[完学]了"),
     Intent.LEAVE: phrase("再?往[前后]一[周天]|[会课日]的?(?:第二天|[前后]一天)|周[1-5]到[2-7]"),
 }
 _MAY_BE_TODAY = phrase("刚|现在|这会|早上|[上中]午|不是|[补假缺]|学习|[会课]")
@@ -25,7 +26,7 @@ def is_left_to_work_out(said: Said, deed: Reading) -> bool:
 
 def likelier_day(said: Said, deed: Reading) -> date | None:
     """Of the last few: 周二庭取消了，自学了俩小时 is hardly of today; nor is 16号, said on the 17th, of next month."""
-    if deed.intent not in _STEPS_FROM_IT or "date" not in deed.slots:
+    if deed.intent not in (Intent.LOG_STUDY, Intent.LEAVE) or "date" not in deed.slots:
         return None
     named = {one.on(said.today, Tense.PAST, said.calendar) for one in as_days(said).values(DAY)}
     past, ahead = next(iter(named), None), (date.fromisoformat(deed.slots["date"]) - said.today).days

@@ -16,6 +16,7 @@ from bot.language.marking.said import Said
 from bot.language.marking.turns import OH, PAUSE, SLIPS
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import WORDS
+from bot.language.slots.telling import goes_with_the_notice
 from bot.language.weighed.not_done import KIN
 
 LONGEST, SHORTEST, MOST_JOINTS = 140, 4, 5
@@ -307,6 +308,8 @@ def _has_words_for_others(sentence: Sentence) -> bool:
 
 def _may_explain(deed: Sentence, other: Sentence) -> bool:
     """2号申请延期。李强下周请假; 1号改完了。15号补开了支委会; 讲稿呢？退回去补"""
+    if _I.ADD_FINDING in deed.intents and other.said.words.startswith("催"):
+        return True  # 连签收都没签，催催刘伟
     if other.is_for_himself or not deed.intents & _TELL_WHY:
         return False
     is_its_account = deed.intents & _GIVE_AN_ACCOUNT and other.intents & _MAY_BE_ITS_ACCOUNT
@@ -322,6 +325,11 @@ _FREE_WORDS = ("topic", "note", "text", WORDS)
 
 def has_lost_something(deeds: Sequence[Reading], usual: Sequence[Reading]) -> bool:
     """The whole is read without one of the `deeds`, with other facts, or with a sentence among the words of another."""
+    told = [one for one in usual if one.slots.get("notify") and "note" in one.slots]
+    if any(
+        goes_with_the_notice(deed.slots[WORDS], one) for deed in deeds if WORDS in deed.slots for one in told
+    ):
+        return len(deeds) > len(usual) + 1
     own, whole = (
         sum(len(str(one.slots.get(name) or "")) for one in each for name in _FREE_WORDS)
         for each in (deeds, usual)

@@ -1,6 +1,7 @@
 """Whether words are of the year that is over, or of the one that has begun [decision 76]."""
 
 import re
+from datetime import date
 
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Day, Tense
@@ -150,3 +151,12 @@ def meant_for(said: Said) -> tuple[str, str] | None:
     is_such = found is not None and said.marks.value(found[1]).unit in ("month", "quarter")
     span = said.aside().part(found[1]).span(Tense.PAST) if found and is_such else None
     return (said.marks.plain(found[1]), span["to"]) if found and span else None
+
+
+_ENTERED = phrase("(?:【请确认】|已登记|已更正)[^。]*?(?<![0-9])(?P<month>[0-9]{1,2})月")
+
+
+def is_entered_late(shown: str, today: date) -> bool:
+    """A card or a receipt, of a month that this year has not had yet."""
+    found = _ENTERED.match(shown)
+    return found is not None and int(found["month"]) > today.month

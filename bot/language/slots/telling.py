@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from bot.language.intents import Intent, Reading
 from bot.language.phrase import many_ways, phrase
+from bot.language.text.likeness import are_alike
 
 _EVERYBODY = "(?:[那这]?几[个位]|其他|另外)?(?:大家|大伙儿?|全体|各位|所有人|党员|同志们?|组员|支委|委员|他们|每个人|我?们?组[里上的]*人|人)"
 _OF_US = "(?:[本全]?支部|全体|各位?|[本全]?小?组[里内]?|[我咱]们?|所有|参会|[相有]关)"
@@ -34,6 +35,13 @@ _ALONE = phrase(
 _AT_ONCE = phrase(
     "(?:那|就|你|请|好的?|，| )*(?:现在|马上|立刻|这就)就?(?:发|通知)(?:出去|一?下|吧|[。！])*(?:[， ][让叫请喊不别].*)?"
 )
+
+
+_THEM_AND_NO_MORE = phrase(f"(?:[并再也]|同时)*(?:通知(?:一?下)?|发个?通知给){_THEM}(?:一?[下声])?[吧。]*")
+
+
+def only_wants_them_told(words: str) -> bool:
+    return _THEM_AND_NO_MORE.fullmatch(words) is not None
 
 
 def wants_it_sent(words: str) -> bool:
@@ -93,6 +101,12 @@ def to_be_told(readings: Sequence[Reading], note: str = "") -> list[Reading]:
         Reading(one.intent, {**one.slots, "notify": True, **more}) if one.intent in _ANNOUNCED else one
         for one in readings
     ]
+
+
+def goes_with_the_notice(words: str, plan: Reading) -> bool:
+    """喊大家戴党徽, where its notice says 戴党徽: nobody needs two."""
+    note = plan.slots.get("note", words)
+    return bool(are_alike(words, note) or to_be_said(words) == note)
 
 
 def with_notice(readings: Sequence[Reading], words: str) -> list[Reading]:

@@ -1,0 +1,88 @@
+"""What is said of one matter on a card does to it what it would do to a card with nothing else on it [decision 219]."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import partial
+
+from bot.chat import Reply
+from bot.conversation import waiting
+from bot.conversation.answer_and_change import AsTheNextMessage
+from bot.conversation.change_by_change import facts_of
+from bot.conversation.for_others import shown_first
+from bot.conversation.handling import Unwanted, together
+from bot.conversation.router import Message
+from bot.conversation.second_try import Tried, tried
+from bot.conversation.yes_by_name import as_shown
+from bot.language.cards.each_row import Fate, OfARow, of_each_row
+from bot.language.context import how_it_went
+from bot.language.intents import Reading
+from bot.language.slots.nudging import WORDS
+from bot.store.pendings import Pending
+from bot.store.work import Work
+
+
+@dataclass(frozen=True, slots=True)
+class RowApart:
+    """All that comes of it is the card once more."""
+
+    message: Message
+    card: Pending
+    goes_on: AsTheNextMessage
+    work: Work
+
+    def answered(self) -> Reply | None:
+        """None unless every matter that he would change is changed."""
+        message = self.message
+        may_be = self.card.readings[1:] and not (message.tap or message.quoted or message.address.chat)
+        shown = as_shown(self.card, self.work) if may_be else None
+        if shown is None or not shown.is_in_sight or message.at - self.card.asked_at > waiting.JUST:
+            return None
+        told = of_each_row(message.reader.marked(message.text, message.sender, message.at), shown)
+        with suppress(Unwanted), self.work.savepoint():
+            now = [one for at, row in enumerate(shown.readings) for one in self._after(row, told.get(at))]
+            if not told or not now:
+                raise Unwanted
+            return self._showing(now).reply
+        return None
+
+    def _after(self, row: Reading, told: OfARow | None) -> list[Reading]:
+        """Its clauses as one message, or one by one: whichever changes more."""
+        if told is None or told.fate is not Fate.CHANGES:
+            return [] if told is not None and told.fate is Fate.GOES else [row]
+        ways = dict.fromkeys([("，".join(told.clauses),), told.clauses])
+        now = max((self._changed(row, messages) for messages in ways), key=partial(_differences, row))
+        if not _differences(row, now):
+            raise Unwanted
+        return [now]
+
+    def _changed(self, row: Reading, messages: Sequence[str]) -> Reading:
+        with suppress(Unwanted), self.work.savepoint(keep=False):
+            self._showing([row])
+            for words in messages:
+                row = self._said_to(row, words)
+        return row
+
+    def _said_to(self, row: Reading, words: str) -> Reading:
+        is_dictated = WORDS in row.slots and words.startswith(("写", "说", "就写", "就说"))
+        with suppress(Unwanted), self.work.savepoint():
+            said = partial(self.goes_on, "内容" * is_dictated + words, is_pieced=True)
+            now = tried(self.message, said, self.work)
+            is_another = how_it_went.takes_the_place_of_another(now.reply.text)
+            if now.wrote or now.is_poor or is_another or [one.intent for one in now.waits] != [row.intent]:
+                raise Unwanted
+            return now.waits[0]
+        return row
+
+    def _showing(self, rows: Sequence[Reading]) -> Tried:
+        self.work.pending.drop(self.card.address)
+        answer = replace(self.message, answers=True, is_pieced=True)
+        card = tried(self.message, partial(together, answer, [*map(shown_first, rows)], self.work), self.work)
+        if card.wrote or len(card.waits) != len(rows) or not how_it_went.is_a_card(card.reply.text):
+            raise Unwanted
+        return card
+
+
+def _differences(was: Reading, now: Reading) -> int:
+    old, new = facts_of(was.slots), facts_of(now.slots)
+    return sum(old.get(name) != new.get(name) for name in {*old, *new})

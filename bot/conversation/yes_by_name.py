@@ -1,0 +1,40 @@
+"""An order to do what the card shows is heard as the word that the card asks for [decision 218]."""
+
+from bot.conversation import waiting
+from bot.conversation.hearing import Heard, Listener
+from bot.language.cards.go_ahead import MAY_BE_AN_ORDER, go_ahead
+from bot.language.cards.shown import Shown
+from bot.language.context.how_it_went import rows_of_a_card
+from bot.language.intents import Intent, Sure
+from bot.language.marking import mood
+from bot.store.pendings import Pending
+from bot.store.work import Work
+
+YES = "确认"
+ANSWERS_SINCE = 12
+"""A card that lies further back is not looked for."""
+
+
+def in_a_word(heard: Heard, listener: Listener, work: Work) -> str:
+    """With what he says behind it, where that is another matter; empty where he gives no such order."""
+    incoming, by = heard.incoming, heard.speaker
+    is_typed = not (incoming.tap or incoming.quoted or incoming.attachment or incoming.address.chat)
+    if by is None or not is_typed or heard.text == YES or not MAY_BE_AN_ORDER.search(heard.text):
+        return ""
+    card = work.pending.get(str(incoming.address))
+    shown = as_shown(card, work) if card is not None and card.expires_at > incoming.at else None
+    reader = listener.reader(heard.roster)
+    order = go_ahead(reader.marked(heard.text, by, incoming.at), shown) if shown is not None else None
+    if order is None or not order.rest:
+        return YES if order is not None else ""
+    rest = reader.closely(order.rest, by, incoming.at)
+    is_another = rest.sure is Sure.QUITE and rest.readings[0].intent not in (Intent.OTHER, Intent.AMEND)
+    return f"{YES}，{order.rest}" if is_another or mood.asks(order.rest) else ""
+
+
+def as_shown(card: Pending, work: Work) -> Shown | None:
+    answers = [one for one, _ in work.inbox.answers(card.address, card.asked_at, ANSWERS_SINCE)]
+    its_own = next((one for one in answers if one.card and card.token in one.card.task_id), None)
+    readings = waiting.waits(card).readings
+    lines = rows_of_a_card(its_own.text)[: len(readings)] if its_own is not None and card.shown else []
+    return Shown(readings, lines, answers[0] is its_own) if lines and len(lines) == len(readings) else None
