@@ -5,6 +5,7 @@ from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import plans
+from bot.affairs.kinds_of_meeting import WHAT_IT_IS
 from bot.affairs.materials import address, quoted
 from bot.affairs.study import is_study_day
 from bot.affairs.today import began_last_time, is_for
@@ -23,6 +24,10 @@ routes = Router()
 SOON = timedelta(days=14)
 """How far ahead is looked when no time was said; further for one kind of meeting."""
 _OF_THE_NEXT = {"时间", "地点", "要带的东西", "要准备的东西", "发言安排", "着装", "时长"}
+_OF_PREPARING, _TO_BE_PREPARED = (
+    {"要准备的东西", "发言安排", "材料"},
+    (Event.ORG_LIFE_MEETING, Event.MEMBER_APPRAISAL),
+)
 FRIDAY, WEEK = 5, timedelta(days=7)
 
 
@@ -57,7 +62,9 @@ def calendar(message: Message, work: Work) -> Reply:
     if first == last and not working_days.is_workday(first):
         return Reply(f"{span}放假，本支部没有安排。{_next_study(message, work, first)}")
     if event is not None and period_of(message) is None and first == message.today:
-        return Reply(f"下一次{wording.event_name(event, group)}还没有安排{_ask_him(message)}。")
+        none = f"下一次{wording.event_name(event, group)}还没有安排{_ask_him(message)}。"
+        prepares = event in _TO_BE_PREPARED and _OF_PREPARING & set(message.slots.get("details", ()))
+        return Reply(f"{none}\n{WHAT_IT_IS[event]}" if prepares else none)
     return Reply(f"{span}，本支部没有已登记的{wording.event_name(event, group) if event else '安排'}。")
 
 

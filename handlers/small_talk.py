@@ -98,6 +98,12 @@ def _name_people(message: Message, work: Work) -> Reply:
     members = message.roster.members(message.sender.branch, message.today)
     if named := [one for one in members if message.particulars.names(one.name) and one != message.sender]:
         return Reply(f"我这里没有电话号码，{wording.comrade(named[0])}在通讯录里能找到。")
+    if (
+        "branch" in message.slots
+        and message.says(Cue.WHO_IS_SECRETARY)
+        and (known := whom.secretary(message))
+    ):
+        return Reply(f"{message.slots['branch']}书记是{known}同志。")
     people = f"可以直接找{whom.to_ask(message)}，通讯录里都有。"
     if message.says(Cue.IS_IT_HUMAN):
         return Reply(f"不是真人，我是自动回复的助手。{people}", aside=_WHOM_TO_ASK)

@@ -105,7 +105,8 @@ def _branch_by_branch(
             f"{name}：{wording.services(of_each[name])}"
             for name in sorted(branches, key=lambda name: -hours[name])
         ]
-    if event_of(message) is not None or not message.says(Cue.BRANCH_BY_BRANCH):
+    is_of_one = event_of(message) is not None and len(message.slots.get("events", ())) < 2
+    if is_of_one or not message.says(Cue.BRANCH_BY_BRANCH):
         return []
     counts = Counter((one.branch, one.event) for one in held)
     return [

@@ -80,7 +80,9 @@ def answer(compared: Awarded | Running, star: int | None) -> Reply:
         return Reply(_awarded(compared, star))
     listed = [now for now in compared.standings if star in (None, now.star_attainable)]
     if not listed:
-        return Reply(f"{_head(compared, star)}：没有。")
+        vetoed = sum(bool(now.vetoes) for now in compared.standings)
+        why = f"{vetoed}个支部触及一票否决，原因请问“哪些支部一票否决”。" * bool(vetoed and star)
+        return Reply(f"{_head(compared, star)}：没有。{why}")
     lines = [_head(compared, star), *_lines(listed, compared.year), wording.DISCLAIMER]
     return Reply("\n".join(lines), aside="各支部得分已私信您。")
 

@@ -12,6 +12,7 @@ from bot.conversation.second_try import SecondTry, Tried, tried
 from bot.language.cards.afresh import without_its_no
 from bot.language.context import how_it_went
 from bot.language.intents import Intent, Reading
+from bot.language.slots.nudging import WORDS
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -26,6 +27,8 @@ def second_try(
     if card is None or not card.shown or message.tap or message.address.chat or len(message.text) <= SHORT:
         return []
     shown = waiting.waits(card).readings
+    if any(WORDS in one.slots and one.slots[WORDS] in message.text for one in shown):
+        return []  # he has only said its words once more
 
     def is_needed(usual: Tried) -> bool:
         is_the_same = [facts_of(one.slots) for one in usual.waits] == [facts_of(one.slots) for one in shown]

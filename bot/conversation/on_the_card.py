@@ -38,10 +38,16 @@ def who_is_on_it(message: Message, card: Reading) -> str:
 
 def _not_counted(message: Message, event: Event, on: date, group: int | None) -> list[str]:
     branch, due = message.sender.branch, message.roster.due(message.sender.branch, on)
+    spared = [
+        one for one in message.roster.members(branch, on) if one not in due and group in (None, one.group)
+    ]
     names = [
         f"{one.name}（{'流动在外' if one.is_mobile(on) else '经批准免于参加'}）"
-        for one in message.roster.members(branch, on)
-        if one not in due and group in (None, one.group)
+        for one in spared
         if permissions.may_read_records(message.sender, one, message.today)
     ]
-    return [f"不算应到：{wording.listed(names)}。"] if names and event is not Event.COMMITTEE_MEETING else []
+    if event is Event.COMMITTEE_MEETING:
+        return []
+    if names:
+        return [f"不算应到：{wording.listed(names)}。"]
+    return ["流动在外和经批准免于参加的同志不算应到。"] if spared else []

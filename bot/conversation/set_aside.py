@@ -68,7 +68,7 @@ def make_room(message: Message, work: Work, new: Pending, replaced: Pending | No
     """Something else waits now. What is said anew, or put right, leaves nothing behind; else True."""
     if new.shown:
         forget(message, work, [one for one in cards(message, work) if _is_the_same(new, one)])
-    if replaced is None or all(map(_is_a_step, (*new.readings, *replaced.readings))):
+    if replaced is None or _are_steps_of_a_kind((*new.readings, *replaced.readings)):
         return False
     is_one_more = message.says(Cue.ONE_MORE_OF_ITS_KIND) and not message.says(Cue.PUTS_RIGHT)
     is_another = is_one_more or not (new.shown and _is_the_same(new, replaced))
@@ -123,10 +123,15 @@ def once_more(message: Message, card: Reply) -> Reply:
 def _is_shown_again(kept: Mapping[str, Any], *, lapsed: bool) -> bool:
     intent = Intent(kept["intent"])
     if intent in (Intent.LEAVE, Intent.REVOKE, Intent.PLAN_ITEM):
-        return lapsed
+        return lapsed or (intent is Intent.REVOKE and {SHOWN_FIRST, "date"} <= set(kept["slots"]))
     if intent in (*_TOLD_OF_HIMSELF, Intent.SUBMIT_ITEM) and SHOWN_FIRST in kept["slots"]:
         return True
     return intent in CARDS or (intent is Intent.MAKE_UP and "name" in kept["slots"])
+
+
+def _are_steps_of_a_kind(kept: Sequence[Mapping[str, Any]]) -> bool:
+    """A verdict on a problem puts none on a leave right."""
+    return all(map(_is_a_step, kept)) and len({one["slots"].get("what") == "leave" for one in kept}) == 1
 
 
 def _is_a_step(kept: Mapping[str, Any]) -> bool:

@@ -9,7 +9,8 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _BARE = phrase(
-    f"(?:[好行哦那，。 ]|不对|(?:[说打写记])?错了|还是|应该|[改换][成为到]?|是)*({NUMBER})(?:就行|好了)?[吧啊。]*"
+    f"(?:[好行哦那，。 ]|不对|(?:[说打写记])?错了|还是|应该|日[期子]|[改换][成为到]?|是)*({NUMBER})(?:就行|好了)?[吧啊。]*"
+    "(?:，(?:时间|地点|别的|其[他余]的?)都?不变。?)?"
 )
 _A_DATE = phrase("[0-9]{4}-[0-9]{2}-[0-9]{2}")
 _ONLY_A_VALUE = phrase(

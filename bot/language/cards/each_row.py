@@ -26,6 +26,7 @@ _CALLS_ONE = phrase(
 _GOES = phrase(
     "[就先也]*(?:(?:不[要用必]?|别)(?:另外|单独|再)*(?:[发记]|登记?|(?<=要|用))|去掉|删[掉了除]|拿掉|划掉)[了吧啊啦]*"
 )
+_SAYS_WHY = phrase("不是|还?没|[弄搞记写]错|多余")
 _STAYS = phrase(
     "[就也都]*(?:不[变动]|不用[改动]|照[旧常]|保持不变|没[问错]题?|是?对的|留着|保留|[发记]?就行)[了吧啊]*"
 )
@@ -93,7 +94,7 @@ def _row_quoted(clause: str, card: Shown) -> int | None:
 
 
 def _fate(clauses: list[str]) -> OfARow:
-    if len(clauses) == 1 and _GOES.fullmatch(clauses[0]):
+    if clauses and _GOES.fullmatch(clauses[-1]) and all(map(_SAYS_WHY.match, clauses[:-1])):
         return OfARow(Fate.GOES)
     changes = tuple(_BACK_TO.sub("改成", one) for one in clauses if not _STAYS.fullmatch(one))
     return OfARow(Fate.CHANGES, changes) if changes else OfARow(Fate.STAYS)

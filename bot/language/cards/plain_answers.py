@@ -64,7 +64,7 @@ _WHAT_HE_DID = phrase(f"{NAME}(?:刚才?|正在?|又)?把(?![^，。]*(?:假|学
 
 
 _PLAINLY_YES = phrase(
-    "(?:(?:(?:能?[行成]|中|好着|可以|照[发办登]|甚[妥好]|是(?!吧)|审核通过|就它了|嗯，?就改成这样|(?:[您你]受累)?给?[存录][上下]|合适着)[啊呀吧呢嘞的]?|(?:[好对是]的|要得|可以|行)[哈哦噻嘛呀啦])[，。！ ]*){1,3}"
+    "(?:(?:(?:那?能?[行成]|那好|[对是]{2,4}|[係系]|好嘟|欧克|[oO][kK]啦|好的?谢谢|(?:可以|是)额|行咧|没问题了|中|好着|可以|照[发办登]|甚[妥好]|是(?!吧)|审核通过|就它了|嗯，?就改成这样|(?:[您你]受累)?给?[存录][上下]|合适着)[啊呀吧呢嘞的]?|(?:[好对是]的|要得|可以|行)[哈哦噻嘛呀啦])[，。！ ]*){1,3}"
 )
 _SAY_SO = "“确认”。"
 _GLADLY = phrase("要{2,4}[啊呀！。]*|(?:这[回下次]对了)?[，。 ]?确认[，。 ]?(?:谢谢[你您]?)?。?")
@@ -160,6 +160,7 @@ _KEEPS_ONE = phrase("[只就光](?:留|保留|[登记])")
 """Which one was not made out; but not all of them are to go."""
 _LACKS = phrase("还?(?:[缺少差]|要?补).")
 _BOTH_COUNTS = phrase(f"(?:应到|该[来到]){NUMBER}.{{0,3}}(?:实到|[来到]了){NUMBER}")
+_HE_WAS_AWAY = phrase("我(?:自己|那天|当时)?没(?:去|到|来|参加)[啊呀。]*")
 _OF_ANOTHER = phrase("庭审|开庭|陪审|证人|当事人|人家|隔壁|他们|别的|去年|上[次回]")
 
 
@@ -167,6 +168,12 @@ def _tells_what_is_wanted(said: Said, waiting: Waiting) -> bool:
     """该来四个来了三个…: of the meeting that waits, whatever else is said without a pause."""
     if waiting.question and waiting.readings[0].intent is Intent.RETURN_ITEM and not waiting.choices:
         return _LACKS.match(said.words) is not None and not said.puts_a_question
+    if (
+        not waiting.question
+        and waiting.readings[0].intent is Intent.LOG_MEETING
+        and _HE_WAS_AWAY.fullmatch(said.words)
+    ):
+        return True
     counted = _BOTH_COUNTS.search(said.text)
     if counted is None or waiting.readings[0].intent is not Intent.LOG_MEETING or said.puts_a_question:
         return False

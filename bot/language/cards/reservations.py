@@ -19,9 +19,16 @@ _ON_ITS_CARD = {
     Intent.PLAN_MEETING: phrase(f"，改成?线上{_END}|^是(?:补登|已经开了|开过了)"),
     Intent.CANCEL_ITEM: phrase("^(?:是|确认)销号"),
     Intent.CANCEL_MEETING: phrase(f"^是我?请假{_END}"),
+    Intent.LOG_MEETING: phrase(
+        f"[，。 ](?:不过|但是?|就是)?(?:人没有?[到来][齐全]|我(?:那会儿?|那天|当时)?(?:没[去来到参]|在开庭|不在))"
+    ),
+    Intent.APPROVE: phrase(f"{NAME}(?:的假?|那个)先?(?:等[等一下]|放[放一]|缓)"),
     Intent.LEAVE: phrase(f"^是(?:代请|批准|销假){_END}"),
     Intent.SUBMIT_ITEM: phrase(f"^(?:快|基本)(?:改好|好|完成){_END}|^是异议"),
 }
+_A_FACT_IS_WRONG = phrase(
+    f"(?:人数|日[期子]|时[间长]|名[字单]|地点|主题|期限)(?:好像|有点)?(?:不对|[写记]?错了){_END}"
+)
 _AT_A_TIME = phrase(f"，(?:{DAY}|{PART}|{TIME})+再?[发催]{_END}")
 _ONLY_ONE = phrase(f"就(?:{NAME}|{BRANCH}){_END}")
 _OF_A_SEVERITY = phrase(f"，(?:按|算)(?:严重|较重)(?:问题)?(?:算|记|处理)?{_END}")
@@ -34,7 +41,7 @@ def has_a_reservation(said: Said, waiting: Waiting) -> bool:
     """Of what sounds like a yes to a card."""
     card = waiting.readings[0]
     own = _ON_ITS_CARD.get(card.intent)
-    return (own is not None and said.has(own)) or _is_not_on_it(said, card)
+    return (own is not None and said.has(own)) or said.has(_A_FACT_IS_WRONG) or _is_not_on_it(said, card)
 
 
 def _is_not_on_it(said: Said, card: Reading) -> bool:

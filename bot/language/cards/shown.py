@@ -18,7 +18,7 @@ class Called(NamedTuple):
     noun: str
 
 
-_TO_LOG, _MEETING = "登记|[登记]", "开?会议?|活动"
+_TO_LOG, _MEETING = "登记|[登记存]", "开?会议?|活动"
 _CALLED = {
     Intent.LOG_MEETING: Called(_TO_LOG, f"{_MEETING}|[考出]勤|学习"),
     Intent.LOG_ACTIVITY: Called(_TO_LOG, "志愿(?:服务)?|活动"),

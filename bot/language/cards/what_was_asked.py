@@ -25,6 +25,7 @@ _GIVES = {
 _IS_NO_REMARK = phrase(f"[不没别改换]|算了|提醒|[帮给]我|[吗？]|{DAY}|{BRANCH}|{EVENT}|{NAME}")
 _FIGURES = "[0-9]{1,2}|[二三]?十[一二三四五六七八九]?"
 _A_BARE_DAY = phrase(f"(?<![0-9.:月第十二三周期拜])({_FIGURES})(?=$|[，。 吧啊哈呀]|[到至][0-9十二三])")
+_A_BARE_STRETCH = phrase(f"[， ]{NUMBER}[到至]{NUMBER}。?$")
 _FROM_THERE_AND_BACK = phrase(
     f"{_LEAD}({DAY})(?:{PART}|就)*(?:走|出发|去)[，。 ]*({DAY})(?:{PART}|[才能])*回.*"
 )
@@ -52,7 +53,8 @@ def respelled(said: Said, waits: Waiting) -> str:
     numbers = list(said.values(NUMBER))
     may_be_days = numbers and all(max(len(waits.choices), 6) < one <= LAST_DAY for one in numbers)
     begins_so = re.match(f"{_LEAD}{NUMBER}", said.text) is not None and not said.names_a_day()
-    return _A_BARE_DAY.sub(r"\1号", said.words) if may_be_days and begins_so else ""
+    is_of_days = may_be_days and (begins_so or said.has(_A_BARE_STRETCH))
+    return _A_BARE_DAY.sub(r"\1号", said.words) if is_of_days else ""
 
 
 def core(said: Said, waits: Waiting) -> str:

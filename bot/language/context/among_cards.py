@@ -70,7 +70,7 @@ _IS_STILL_DUE = phrase("也|还[有是要得]|[前上][面头]|前头|最开始|
 _IS_ANOTHER = phrase("也|还[有是要得]|一[起块并]|漏|忘")
 _SENDS_ALL = phrase("(?<![个条件俩])(?:都|全部?)(?:不?[要用])?发")
 _GO_OUT = (Intent.NOTIFY, Intent.ADD_FINDING)
-_BOTH = phrase(f"(?:[两二2]{_ONE}|俩)?都要[了的吧啊。！]*")
+_BOTH = phrase(f"(?:当然|肯定)?(?:[两二2]{_ONE}|俩)?都要[了的吧啊。！]*")
 _BOTH_AND_A_GRUMBLE = phrase(
     f"(?:{NUMBER}{_ONE}?)?都要[了的吧啊呀]*[，。！ ]+(?:[你咋怎]|为[啥什]|别)[^，。]{{0,8}}[顶挤冲代漏丢没][^，。]{{0,6}}[。？！]?"
 )

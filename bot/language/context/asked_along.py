@@ -33,8 +33,9 @@ _IS_NOT_PUT_TO_US = "[他她]问|问[书他她了]|查了|^有?哪[几些]个?[�
 _TELLS_ALL_THE_SAME = "不是[^，。]*[吗嘛]|没问题[^吗？]*$|(?<![够算])了吧[^？]*$"
 _IS_NO_QUESTION = phrase(f"{_ONLY_SOUNDS_SO}|{_IS_NOT_PUT_TO_US}|{_TELLS_ALL_THE_SAME}")
 _IS_RECALLED = phrase(
-    "请[了过][^，。]{0,3}假|请假了|(?:[登记报录批签]|提交|登记|申请)[了过]|已经?(?:登记|报|提交|申请|请)|不是|明明|错了|今年|一共|总共|累计"
+    "那[次回]请的?假|请[了过][^，。]{0,3}假|请假了|(?:[登记报录批签]|提交|登记|申请)[了过]|已经?(?:登记|报|提交|申请|请)|不是|明明|错了|今年|一共|总共|累计"
 )
+_AS_OWN_STUDY = phrase("(?:这个?)?[能也]?算(?:不算)?自学[吗不么吧啊？]*")
 _WHY = phrase(
     "算不算|算[^，。]{0,6}[吗不么]|[要用][^，。]{0,5}(?:登记?|记|请假)|查不到|理由|原因|为[啥什何]|怎么回事|咋回事|[怎咋]么?[还没不又]|真的|谁[报登记说]的|^[我都已经 ]*(?:登记?|[录记报批]|通知|同意)[上进去到过了]*(?:吗|没|吧)"
 )
@@ -71,6 +72,7 @@ _OF_ITS_WAY, _OF_OTHERS = (
     phrase("谁.{0,2}(?:验收|批)|到期|期限|得分|扣"),
     phrase(f"{ITEM}|号|还有|哪些|几[个条]|剩|其[他余]|[那另]"),
 )
+_BEGINS_WITH_A_NUMBER = phrase("[0-9]{1,3}号的?(?:期限|什么时候|哪天|到期|怎么样|验收)")
 _THE_NEXT_ONE = phrase("下一?[次回][^，。学]*$")
 _HOW_MUCH_IN_ALL = phrase(
     "(?:(?:登?记|加)[上好完]?[以之]?后?)?再?(?:[帮给]我)?(?:[查看算报][一查看算]?[下个]?)?我?(?:现在|今年)?"
@@ -112,7 +114,8 @@ class Halves(NamedTuple):
     def only_recalls(self) -> bool:
         """我请过假了，还要补吗; 7号申请延期，什么理由: he takes it for known."""
         only_names_it = _TELLS.search(self.told) is None
-        return only_names_it or any((_IS_RECALLED.search(self.told), _WHY.search(self.asked)))
+        is_news = _AS_OWN_STUDY.fullmatch(self.asked) is not None  # 看了一小时学习强国，算自学不
+        return only_names_it or any((_IS_RECALLED.search(self.told), _WHY.search(self.asked) and not is_news))
 
 
 def halves(said: Said) -> Iterator[Halves]:
@@ -190,7 +193,8 @@ def in_full(asked: Said, told: Said, deed: Reading) -> list[str]:
         _NAMES_ITS_OWN
     )
     is_of_it = "item" in deed.slots and asked.has(_OF_ITS_WAY) and not asked.has(_OF_OTHERS)
-    subject = its_subject(deed) if leans or is_of_it else ""
+    has_its_number = "item" in deed.slots and _BEGINS_WITH_A_NUMBER.match(asked.words) is not None
+    subject = its_subject(deed) if (leans or is_of_it) and not has_its_number else ""
     if subject and deed.intent is Intent.CANCEL_MEETING and "扣" in words:
         return [f"不开{subject}扣几分"]
     return [subject + _THIS.sub("", words), words] if subject else [words]

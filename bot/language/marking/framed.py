@@ -30,6 +30,8 @@ _LEADS_TO_ITS_DAY = phrase(
 _IS_AWAY_THEN = phrase(f"我?{PERIOD}(?![初底末]|开始|起)[^，。]{{0,6}}(?:出差|培训|休.?假|住院|外[地出])$")
 _MEANWHILE = phrase(f"^的?{EVENT}?我?(?:请个?假|[去来]不了)|^{PART}?(?:在..)?(?:自学|学了)")
 """下个月出差，11号的学习请假"""
+_GOES_ON_TO_ANOTHER = phrase(f"[和、跟]{DAY}")
+"""1月4号到8号、18号到22号: the end of a stretch hands its month on."""
 _ONLY_ITS_DAY = phrase(f"$|{PART}|{TIME}|那天|吧|[开上搞谈讲学去做](?:的|吧|$)")
 
 
@@ -85,6 +87,8 @@ def _holds_on(first: re.Match[str], second: re.Match[str], marks: Marks) -> bool
         return bool(is_its_day and is_of_it) and not (is_missed or _NOT_THEN.search(between))
     if between in ("和", "、", "跟", " ") and before.day and day.day:
         return bool(day.day > before.day)  # 1月8日请假，15日、22日也请
+    if between in ("到", "至") and before.day and day.day and _GOES_ON_TO_ANOTHER.match(text, second.end()):
+        return bool(day.day > before.day)
     if not _is_the_same_deed(opening, leads, follows):
         return False
     if _kinds(opening, marks) and Event.FRIDAY_STUDY in _kinds(follows, marks) - _kinds(opening, marks):
