@@ -100,7 +100,7 @@ def _name_people(message: Message, work: Work) -> Reply:
         return Reply(f"我这里没有电话号码，{wording.comrade(named[0])}在通讯录里能找到。")
     if (
         "branch" in message.slots
-        and message.says(Cue.WHO_IS_SECRETARY)
+        and not message.says(Cue.WANTS_TO_REACH_HIM)
         and (known := whom.secretary(message))
     ):
         return Reply(f"{message.slots['branch']}书记是{known}同志。")

@@ -11,6 +11,7 @@ from learning import (
     described,
     earnest,
     edits,
+    leaves_it,
     origin,
     reader,
     records,
@@ -23,7 +24,7 @@ from learning.tables import Made
 
 STEPS: tuple[Callable[[], Made], ...] = (
     reader.tables, twice.tables, cast.tables, described.tables, abridging.tables, edits.tables, settling.tables,
-    relays.tables, records.tables, sequels.tables, earnest.tables,
+    relays.tables, records.tables, sequels.tables, earnest.tables, leaves_it.tables,
 )  # fmt: skip
 """Each may weigh by the tables of those before it."""
 

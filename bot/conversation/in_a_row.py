@@ -34,7 +34,7 @@ from bot.language.intents import WRITES, Intent, PartSaid, Reading, Settled, Set
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.slots.fills import OF_ITEMS
-from bot.language.slots.telling import only_wants_them_told, to_be_told
+from bot.language.slots.telling import only_wants_them_told, to_be_told, with_notice
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -92,9 +92,11 @@ class InARow:
             return but_one
         if yes is not None and not yes.firm and self._decides() and wants_something_first(yes.rest):
             return self._before_the_yes(yes.rest)
-        if yes is not None and (announced := self._to_be_told(yes.rest)):
-            return announced
         follows = self._behind(yes) if yes is not None else Rest.OF_THE_CARD
+        card = list(waiting.waits(self.pending).readings)
+        is_lost = follows is Rest.A_MATTER or with_notice(card, self.message.text) == card
+        if yes is not None and is_lost and (announced := self._to_be_told(yes.rest)):
+            return announced
         if yes is not None and follows is not Rest.OF_THE_CARD:
             return self._confirmed(yes.rest if follows is Rest.A_MATTER else "")
         return next(filter(None, map(self._changed, cuts(self.message.text))), None)
@@ -125,13 +127,13 @@ class InARow:
         return together(replace(self.message, text="", answers=True), verdicts, self.work)
 
     def _to_be_told(self, rest: str) -> Reply | None:
-        """行，顺便通知下支委, of a meeting to come: a yes, and its own notice goes out."""
+        """行，顺便通知下支委, of a meeting to come: its card says to how many."""
         card = waiting.waits(self.pending).readings
         told = tuple(to_be_told(card))
         if told == card or not only_wants_them_told(clean(rest)):
             return None
         return what_comes_of_it(
-            self.message, self._alone(rest)[1], self.pending, Settled(Settles.CONFIRM, told), self.work
+            self.message, self._alone(rest)[1], self.pending, Settled(Settles.AMEND, told), self.work
         )
 
     def _before_the_yes(self, rest: str) -> Reply | None:

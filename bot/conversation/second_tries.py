@@ -5,9 +5,9 @@ from bot.conversation import (
     asked_politely,
     called_off,
     card_untouched,
-    fact_behind_a_yes,
     in_a_few_words,
     matter_in_hand,
+    more_than_a_yes,
     offer_taken,
     one_more_card,
     other_fridays,
@@ -34,7 +34,7 @@ def second_tries(
 ) -> list[SecondTry]:
     return [
         *called_off.the_record(message, work),
-        *fact_behind_a_yes.second_try(message, waits, goes_on, work),
+        *more_than_a_yes.second_tries(message, waits, goes_on, work),
         *(asked_politely.as_an_order(message, goes_on) if waits is None else ()),
         *other_fridays.second_try(message, waits, work),
         *in_a_few_words.second_tries(message, waits, goes_on, work),

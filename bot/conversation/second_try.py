@@ -52,7 +52,7 @@ def tried(message: Message, answer: Callable[[], Reply], work: Work) -> Tried:
 
 
 def or_rather(message: Message, usual: Callable[[], Reply], others: Sequence[SecondTry], work: Work) -> Reply:
-    """A second try writes nothing: it shows a card or asks for what is missing, or it is undone as well."""
+    """Unless it says what is good, a second try writes nothing: it shows a card or asks, or it is undone as well."""
     if not others:
         return usual()
     with suppress(Unwanted), work.savepoint():

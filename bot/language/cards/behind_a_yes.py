@@ -1,40 +1,81 @@
-"""记吧，是周日; 可以登记，哦孙涛请假了: the words that may be a yes, and those behind it that may be of the card [decision 221]."""
+"""记吧，是周日; 行，讲稿我明天给李娜: the words that may be a yes, and those behind it [decision 221]."""
 
-from collections.abc import Iterator
-
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, PART, TIME
+from bot.language.cards.no_yes import holds_back, is_no_yes
+from bot.language.cards.plain_answers import wants_time
+from bot.language.cards.plain_yes import has_second_thoughts
+from bot.language.cards.reservations import has_a_reservation
+from bot.language.cards.settling import is_strange
+from bot.language.intents import Intent, Waiting
+from bot.language.marking.marks import DAY, EVENT, LENGTH, PART, TIME
 from bot.language.marking.said import Said
+from bot.language.marking.turns import TURNS
 from bot.language.phrase import phrase
 
-LONGEST_YES, MOST_CLAUSES, LONGEST = 10, 2, 60
-_PAUSE = phrase("[，。；！~ ]+")
-_MAY_AGREE = phrase("[对好行可是嗯确登记定发交中成]|没[错问]|就这|[oO][kK]")
-_COMES_TO_MIND = phrase("^(?:[哦噢啊哎呃，]|对了|另外|还有就是|不过|但是?|就是|只是|顺便说一?下|补一句：?)+")
-_OF_ANOTHER_TIME = phrase(
-    "下[次回]|以后|回头|上[次回]|平时|每[次回]|再[说开报登记]|差点|还以为|我[还再得要会]|[？吗]|也(?:[开学谈做上]|要)"
+LONGEST_YES, SHORTEST_REMARK, LONGEST_REMARK, LONGEST = 7, 7, 24, 60
+_TELL_OR_PLAN = frozenset(
+    {
+        Intent.LOG_MEETING, Intent.LOG_ACTIVITY, Intent.LOG_STUDY, Intent.LOG_TALK, Intent.LOG_DUES, Intent.MAKE_UP, Intent.LEAVE,
+        Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.NOTIFY, Intent.ADD_FINDING,
+    }
+)  # fmt: skip
+_CLAUSE = phrase("[^，。；！~ ]+[，。；！~ ]*")
+_OF_A_YES = phrase(
+    "确[认定]|[没冇]有?得?(?:错|问题|毛病)|无误|同意|可以|要得|收到|就这[样么]|按这个|[oO][kK]+|提交|下[达发]|(?:通知|[改下])(?=吧)|现在|马上|赶紧|多?谢谢?|辛苦|麻烦"
+    "|[对好行是系嗯恩登记定发交报中成妥1就先那请你上的了吧呀啊啦呢呐嘞哒滴哈，。；！~ ]"
 )
+_AGREES = phrase("[对好行是系嗯恩确登记定发交中成妥1]|[没冇]|同意|可以|要得|就这|[oO][kK]|下达")
+_COMES_TO_MIND = phrase("^(?:[哦噢啊哎呃，]|对了|另外|还有就是|不过|但是?|就是|只是|顺便说一?下|补一句：?)+")
 _NAMES_A_TOPIC = phrase("[主议]题|题目|内容|讨论|研究|[讲学]的")
 _A_TIME = phrase(f"{DAY}|{TIME}|{LENGTH}")
 _ONLY_WHEN = phrase(
-    f"{_A_TIME.pattern}|{PART}|{EVENT}|不是|其实|应该|实际|时间|日[期子]|时长|期限|开始|提前|推迟|一共|[改换][成为到]?|[之以]?前|改完|给他们|[给限]"
-    "|[是就才在到从早晚开上干学搞做谈去的了吧啊哈呀，。 ]"
+    f"{_A_TIME.pattern}|{PART}|{EVENT}|不是|其实|应该|实际|时间|日[期子]|时长|期限|开始|提前|推迟|一共|[改换][成为到]?|[之以]?前|改完|给他们"
+    "|[给限是就才在到从早晚开上干学搞做谈去的了吧啊哈呀，。 ]"
 )
-_WHO_OR_WHAT = phrase(f"{NAME}|{_NAMES_A_TOPIC.pattern}|地点|会议室")
 
 
-def cuts(words: str) -> Iterator[tuple[str, str]]:
-    """The longer yes first."""
-    pauses = list(_PAUSE.finditer(words))[:MOST_CLAUSES] if len(words) <= LONGEST else []
-    for pause in reversed(pauses):
-        yes, rest = words[: pause.start()], _COMES_TO_MIND.sub("", words[pause.end() :])
-        if len(yes) <= LONGEST_YES and _MAY_AGREE.search(yes) and rest and not _OF_ANOTHER_TIME.search(rest):
-            yield yes, rest
+def yes_and_rest(words: str) -> tuple[str, str]:
+    """Either may be empty; both are, of a long message."""
+    clauses, at = _CLAUSE.findall(words) if len(words) <= LONGEST else [], 0
+    while at < len(clauses) and len(clauses[at]) <= LONGEST_YES + 1 and not _OF_A_YES.sub("", clauses[at]):
+        at += 1
+    yes = "".join(clauses[:at]).rstrip("，。；！~ ")
+    return (yes, "".join(clauses[at:])) if _AGREES.search(yes) else ("", "".join(clauses))
 
 
-def may_be_of_it(said: Said) -> bool:
-    """A day or a length with words of its own is of something else: 周四我出差, 累了一天."""
-    has_its_own = _ONLY_WHEN.sub("", said.text) and not said.has(_WHO_OR_WHAT)
-    return not (said.has(_A_TIME) and has_its_own)
+def as_if_alone(rest: str) -> str:
+    """Without 哦, 不过."""
+    return _COMES_TO_MIND.sub("", rest)
+
+
+def may_count(said: Said, card: Waiting) -> bool:
+    """A yes with a remark. Not for a verdict or for what takes something back, nor where a rule has its doubts."""
+    doubts = (
+        said.puts_a_question
+        or is_no_yes(said.words)
+        or holds_back(said.words, card)
+        or wants_time(said)
+        or has_a_reservation(said, card)
+        or has_second_thoughts(said, card.readings[0].intent)
+    )
+    return not doubts and not is_strange(said) and tells_or_plans(card)
+
+
+def tells_or_plans(card: Waiting) -> bool:
+    return all(one.intent in _TELL_OR_PLAN for one in card.readings)
+
+
+def last_clause(words: str) -> str:
+    return "".join(_CLAUSE.findall(words)[-1:])
+
+
+def may_be_a_remark(words: str) -> bool:
+    """六支部也是 is too short for one."""
+    return SHORTEST_REMARK <= len(words) <= LONGEST_REMARK and not TURNS.search(words)
+
+
+def is_only_a_time(said: Said) -> bool:
+    """是周日, 三个小时; and not 周四我出差, 累了一天."""
+    return said.has(_A_TIME) and not _ONLY_WHEN.sub("", said.text)
 
 
 def names_a_topic(words: str) -> bool:

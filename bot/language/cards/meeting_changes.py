@@ -63,7 +63,7 @@ def changed_meeting(said: Said, before: Slots, wanted: Sequence[str]) -> Values:
         slots = _recounted(slots)
         if not how_many_away(slots):  # 王芳后来来了, and she was the one who was away
             slots.setdefault("present", "all")
-    return _agreeing(slots, counts, told)
+    return slots if REST.search(said.text) and not missing else _agreeing(slots, counts, told)
 
 
 _AS_ANNOUNCED = phrase("[用按照]我?(?:原[先来定]|之前|前几天|预告|通知)[^，。]{0,6}(?:题目|主题)")

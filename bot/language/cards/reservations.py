@@ -20,7 +20,7 @@ _ON_ITS_CARD = {
     Intent.CANCEL_ITEM: phrase("^(?:是|确认)销号"),
     Intent.CANCEL_MEETING: phrase(f"^是我?请假{_END}"),
     Intent.LOG_MEETING: phrase(
-        f"[，。 ](?:不过|但是?|就是)?(?:人没有?[到来][齐全]|我(?:那会儿?|那天|当时)?(?:没[去来到参]|在开庭|不在))"
+        "[，。 ](?:不过|但是?|就是)?(?:人没有?[到来][齐全]|我(?:那会儿?|那天|当时)?(?:没[去来到参]|在开庭|不在))"
     ),
     Intent.APPROVE: phrase(f"{NAME}(?:的假?|那个)先?(?:等[等一下]|放[放一]|缓)"),
     Intent.LEAVE: phrase(f"^是(?:代请|批准|销假){_END}"),

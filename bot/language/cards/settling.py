@@ -78,7 +78,7 @@ _OPEN = phrase("[几哪谁啥怎]|什么|多[少久长]|如何|核对|情况")
 
 def noticed(typed: str, said: Said, understanding: Understanding, waiting: Waiting) -> Noticed:
     """All that is weighed. `typed` still has its pictures."""
-    text = _relative(said, waiting)[:LONGEST]
+    text = relative(said, waiting)[:LONGEST]
     words = [*pieces(f"^{text}$", 3), *bearings(text)]
     words += [f"~{word.lower()}" for word in _LATIN_OR_PICTURE.findall(typed)]
     if waiting.readings[0].intent in _UNDOING:
@@ -124,13 +124,22 @@ def _beside_it(text: str, said: Said, understanding: Understanding, waiting: Wai
     if chosen(said.words, waiting) is not None:
         yield "chosen"
     yield from (manner for manner in facts_of(said) if manner in _MANNERS)
-    yield from (f"{mode}{fact}" for fact in _tried_on(said, waiting, size))
+    yield from (f"{mode}{fact}" for fact in tried_on(said, waiting, size))
 
 
 def _strangeness(text: str) -> Iterator[str]:
     """好的，煤气罐搁门口吧: how many of its words nobody has ever said to the bot."""
-    strange = sum(not shipped(which.TABLE).knows(pair) for pair in _PAIRS.findall(text))
+    strange = _unheard_of(text)
     yield from (f"strange {many}" for many in (1, 2, 3, 5) if strange >= many)
+
+
+def _unheard_of(text: str) -> int:
+    return sum(not shipped(which.TABLE).knows(pair) for pair in _PAIRS.findall(text))
+
+
+def is_strange(said: Said) -> bool:
+    """It may be for somebody else."""
+    return _unheard_of(said.text) >= 2
 
 
 _PAIRS = phrase("(?=([\u4e00-\u9fff]{2}))")
@@ -155,7 +164,7 @@ _MANNERS = frozenset(
 _CLAUSE = phrase("[^，。；！？~ ]+")
 
 
-def _tried_on(said: Said, waiting: Waiting, size: int) -> Iterator[str]:
+def tried_on(said: Said, waiting: Waiting, size: int) -> Iterator[str]:
     """What would become of what waits if the message were about it."""
     how = Settles.ANSWER if waiting.question else Settles.AMEND
     after = with_changes(how, said.aside(), waiting).readings
@@ -230,7 +239,7 @@ _HE = phrase("(?<!其)[他她](?!们)")
 _ON_LEAVE = phrase(f"{LEAVE}|{REASON}")
 
 
-def _relative(said: Said, waiting: Waiting) -> str:
+def relative(said: Said, waiting: Waiting) -> str:
     """The message with one letter for each mark; a small one for what the card says already."""
     known = " ".join(str(reading.slots) for reading in waiting.readings)
 

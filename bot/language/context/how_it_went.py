@@ -92,6 +92,15 @@ def shows_it_in_vain(shown: str) -> bool:
     return shown.startswith(("【请确认】", "没有看出要改"))
 
 
+def finds_nothing(shown: str) -> bool:
+    """Of what is said behind a receipt."""
+    return shown.lstrip().startswith(("没有找到", "没有听懂", "这句没有听懂", "这个我不知道"))
+
+
+def only_guesses(shown: str) -> bool:
+    return "您是想……？" in shown
+
+
 def rows_of_a_card(shown: str) -> list[str]:
     """A line for each of its matters, then its remarks."""
     return shown.partition("【请确认】")[2].splitlines()
