@@ -22,6 +22,7 @@ from bot.domain.activity import COUNTED, EVENT_NAMES, THERE, Activity, Event, du
 from bot.language.context.tone import Tone
 from bot.language.intents import SAID, Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.store.work import Work
 
 routes = Router()
@@ -100,7 +101,7 @@ def _name_people(message: Message, work: Work) -> Reply:
         return Reply(f"我这里没有电话号码，{wording.comrade(named[0])}在通讯录里能找到。")
     if (
         "branch" in message.slots
-        and not message.says(Cue.WANTS_TO_REACH_HIM)
+        and not message.says(DeedCue.WANTS_TO_REACH_HIM)
         and (known := whom.secretary(message))
     ):
         return Reply(f"{message.slots['branch']}书记是{known}同志。")

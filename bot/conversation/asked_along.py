@@ -76,7 +76,7 @@ class AskedAlong:
         if self._is_passed_on() or not _has_done_it(deed):
             raise Unwanted
         is_put_right = usual.wrote and not deed.wrote and self.halves.goes_on_behind
-        is_in_its_receipt = usual.wrote and self.halves.asked.rstrip("。？") in usual.reply.text
+        is_in_its_receipt = usual.wrote and self.halves.is_repeated_in(usual.reply.text)
         has_swallowed_it = (
             self.halves.is_a_lookup or is_in_its_receipt
         ) and deed.reply.text not in usual.reply.text

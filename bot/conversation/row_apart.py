@@ -14,7 +14,7 @@ from bot.conversation.handling import Unwanted, together
 from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, tried
 from bot.conversation.yes_by_name import as_shown
-from bot.language.cards.each_row import Fate, OfARow, of_each_row
+from bot.language.cards.each_row import OfARow, RowFate, of_each_row
 from bot.language.context import how_it_went
 from bot.language.intents import Reading
 from bot.language.slots.nudging import WORDS
@@ -48,8 +48,8 @@ class RowApart:
 
     def _after(self, row: Reading, told: OfARow | None) -> list[Reading]:
         """Its clauses as one message, or one by one: whichever changes more."""
-        if told is None or told.fate is not Fate.CHANGES:
-            return [] if told is not None and told.fate is Fate.GOES else [row]
+        if told is None or told.fate is not RowFate.CHANGES:
+            return [] if told is not None and told.fate is RowFate.GOES else [row]
         ways = dict.fromkeys([("，".join(told.clauses),), told.clauses])
         now = max((self._changed(row, messages) for messages in ways), key=partial(_differences, row))
         if not _differences(row, now):

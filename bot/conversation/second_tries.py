@@ -7,15 +7,16 @@ from bot.conversation import (
     card_untouched,
     in_a_few_words,
     matter_in_hand,
-    more_than_a_yes,
     offer_taken,
     one_more_card,
     other_fridays,
     reason_after,
+    remark_or_objection,
     task_given,
     value_after_all,
 )
 from bot.conversation.answer_and_change import AsTheNextMessage
+from bot.conversation.card_on_trial import on_trial
 from bot.conversation.in_pieces import Pieces
 from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry
@@ -34,7 +35,7 @@ def second_tries(
 ) -> list[SecondTry]:
     return [
         *called_off.the_record(message, work),
-        *more_than_a_yes.second_tries(message, waits, goes_on, work),
+        *remark_or_objection.second_tries(on_trial(message, waits, goes_on, work)),
         *(asked_politely.as_an_order(message, goes_on) if waits is None else ()),
         *other_fridays.second_try(message, waits, work),
         *in_a_few_words.second_tries(message, waits, goes_on, work),

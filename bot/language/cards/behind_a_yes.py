@@ -6,7 +6,6 @@ from bot.language.cards.plain_yes import has_second_thoughts
 from bot.language.cards.reservations import has_a_reservation
 from bot.language.cards.settling import is_strange
 from bot.language.intents import Intent, Waiting
-from bot.language.marking.marks import DAY, EVENT, LENGTH, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TURNS
 from bot.language.phrase import phrase
@@ -25,12 +24,6 @@ _OF_A_YES = phrase(
 )
 _AGREES = phrase("[对好行是系嗯恩确登记定发交中成妥1]|[没冇]|同意|可以|要得|就这|[oO][kK]|下达")
 _COMES_TO_MIND = phrase("^(?:[哦噢啊哎呃，]|对了|另外|还有就是|不过|但是?|就是|只是|顺便说一?下|补一句：?)+")
-_NAMES_A_TOPIC = phrase("[主议]题|题目|内容|讨论|研究|[讲学]的")
-_A_TIME = phrase(f"{DAY}|{TIME}|{LENGTH}")
-_ONLY_WHEN = phrase(
-    f"{_A_TIME.pattern}|{PART}|{EVENT}|不是|其实|应该|实际|时间|日[期子]|时长|期限|开始|提前|推迟|一共|[改换][成为到]?|[之以]?前|改完|给他们"
-    "|[给限是就才在到从早晚开上干学搞做谈去的了吧啊哈呀，。 ]"
-)
 
 
 def yes_and_rest(words: str) -> tuple[str, str]:
@@ -71,12 +64,3 @@ def last_clause(words: str) -> str:
 def may_be_a_remark(words: str) -> bool:
     """六支部也是 is too short for one."""
     return SHORTEST_REMARK <= len(words) <= LONGEST_REMARK and not TURNS.search(words)
-
-
-def is_only_a_time(said: Said) -> bool:
-    """是周日, 三个小时; and not 周四我出差, 累了一天."""
-    return said.has(_A_TIME) and not _ONLY_WHEN.sub("", said.text)
-
-
-def names_a_topic(words: str) -> bool:
-    return _NAMES_A_TOPIC.search(words) is not None

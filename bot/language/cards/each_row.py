@@ -35,7 +35,7 @@ _IN_OTHER_WORDS = phrase("把“?(?P<old>[^，。“”]{2,30}?)”?[改换][成
 _BACK_TO = phrase("^(?:恢复|还原|改回)[为成到]?")
 
 
-class Fate(Enum):
+class RowFate(Enum):
     GOES = auto()
     STAYS = auto()
     CHANGES = auto()
@@ -44,7 +44,7 @@ class Fate(Enum):
 class OfARow(NamedTuple):
     """`clauses`: those that change it, as they would be said of a card with nothing else on it."""
 
-    fate: Fate
+    fate: RowFate
     clauses: tuple[str, ...] = ()
 
 
@@ -67,9 +67,11 @@ def of_each_row(said: Said, card: Shown) -> dict[int, OfARow]:
             return {}
         told.setdefault(row, []).extend(filter(None, [said.marks.plain(clause)]))
     fates = {at: _fate(clauses) for at, clauses in told.items()}
+    if len(told) == 1 and told[row or 0] == ["确认"]:  # of one alone: the others are not written with it
+        fates, alone = {row or 0: OfARow(RowFate.STAYS)}, row
     if alone is not None:
-        fates = {at: OfARow(Fate.GOES) for at in card.rows} | fates
-    return fates if any(one.fate is not Fate.STAYS for one in fates.values()) else {}
+        fates = {at: OfARow(RowFate.GOES) for at in card.rows} | fates
+    return fates if any(one.fate is not RowFate.STAYS for one in fates.values()) else {}
 
 
 def _row_of(said: Said, found: re.Match[str], card: Shown) -> int | None:
@@ -95,6 +97,6 @@ def _row_quoted(clause: str, card: Shown) -> int | None:
 
 def _fate(clauses: list[str]) -> OfARow:
     if clauses and _GOES.fullmatch(clauses[-1]) and all(map(_SAYS_WHY.match, clauses[:-1])):
-        return OfARow(Fate.GOES)
+        return OfARow(RowFate.GOES)
     changes = tuple(_BACK_TO.sub("改成", one) for one in clauses if not _STAYS.fullmatch(one))
-    return OfARow(Fate.CHANGES, changes) if changes else OfARow(Fate.STAYS)
+    return OfARow(RowFate.CHANGES, changes) if changes else OfARow(RowFate.STAYS)

@@ -158,6 +158,9 @@ def _planned_for(said: Said, slots: Slots) -> Values:
         return found
     planned, day = date.fromisoformat(slots["date"]), date.fromisoformat(found["date"])
     there = in_that_week(said, target, planned, day)
+    beside = target.beside(planned) if target.is_bare and target.day else None
+    if beside is not None and beside > said.today and abs(beside - planned) < abs(day - planned):
+        there = beside  # 1月20号 ‖ 改成21日
     return {"date": there.isoformat()} if there is not None else found
 
 

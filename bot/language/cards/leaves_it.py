@@ -12,8 +12,8 @@ from bot.language.weighed.weighing import Noticed, bearings, pieces, shipped, sp
 
 TABLE = "leaves_it"
 LONGEST = 60
-SURELY, HARDLY = 0.4, 0.0
-"""So much must speak for a mere remark; behind a yes, less than the second is an objection."""
+SURELY, HARDLY, NOT_AT_ALL = 0.4, 0.0, -0.4
+"""So much must speak for a mere remark; below the second a yes waits, below the third a change is looked for."""
 _LEVELS = (-1.5, -1.0, -0.5, 0.0, 0.5, 1.0)
 _KINDS = {
     **dict.fromkeys((Intent.LOG_MEETING, Intent.LOG_ACTIVITY, Intent.LOG_STUDY, Intent.LOG_TALK), "was"),

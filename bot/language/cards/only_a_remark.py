@@ -1,7 +1,7 @@
 """下次换张明去; 书记3点半才散庭; 李娜那天还在外地: a name or a day in a remark changes no card [decision 209]."""
 
 from bot.language.intents import Intent, Waiting
-from bot.language.marking.marks import DAY, NAME, PERIOD, TIME
+from bot.language.marking.marks import DAY, NAME, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TURNS
 from bot.language.phrase import phrase
@@ -16,6 +16,10 @@ _ONLY_THEN = phrase(f"(?:{NAME}|[我他她])(?:{DAY}|{TIME}|[要得])+才能?[^�
 _OF_SOMETHING_ELSE = phrase(
     f"我?的?{DAY}?的?(?:体检|庭审?|合议|会见|车票|航班)就?(?:[换改挪推调]|提前)到[^，。]+。?"
 )
+_CANNOT_THEN = phrase(
+    f"(?:我|{NAME})?(?:{DAY}|{PART}|{TIME})+(?:我|{NAME})?[也还都要得]*(?:有个?[庭会事]|开庭|出差|没空)[啊呢。]*"
+)
+"""周二我有庭: that is not when it is to be."""
 _OF_A_COLLEAGUE = phrase(
     f"[^，。 ]*(?:让{NAME}[写做发报弄]|{NAME}(?:也?该|(?:那天)?还?在(?:外地|出差|休假)))[^，。 ]*。?"
 )
@@ -26,7 +30,7 @@ def is_only_a_remark(said: Said, waiting: Waiting) -> bool:
     if len(said.words) > LONGEST or waiting.question or TURNS.search(said.source) or said.event():
         return False
     if kinds <= _OF_A_PLAN:
-        return bool(_ONLY_THEN.fullmatch(said.text) or _OF_SOMETHING_ELSE.fullmatch(said.text))
+        return any(one.fullmatch(said.text) for one in (_ONLY_THEN, _OF_SOMETHING_ELSE, _CANNOT_THEN))
     on_it = str([one.slots for one in waiting.readings])
     is_of_another = _OF_A_COLLEAGUE.fullmatch(said.text) and not any(
         one.name in on_it for one in said.known()

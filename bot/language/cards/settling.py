@@ -36,6 +36,7 @@ Who is asked once more loses a word, who is misunderstood a true record.
 """
 WORDY = 0.6
 """So much more for a yes that is a sentence, and has no word for yes in it."""
+STRANGE = 3
 _LEVELS = (-1.0, -0.5, 0.0, 0.5)
 
 _LETTERS = dict(zip(MarkKind, "NBEDPTHLXI", strict=True))
@@ -139,7 +140,7 @@ def _unheard_of(text: str) -> int:
 
 def is_strange(said: Said) -> bool:
     """It may be for somebody else."""
-    return _unheard_of(said.text) >= 2
+    return _unheard_of(said.text) >= STRANGE
 
 
 _PAIRS = phrase("(?=([\u4e00-\u9fff]{2}))")

@@ -105,6 +105,10 @@ class Halves(NamedTuple):
         """Than of the deed: the points, or how all problems stand."""
         return self.is_a_lookup or (_OF_THE_WHOLE.search(self.asked) is not None and not self.only_recalls)
 
+    def is_repeated_in(self, receipt: str) -> bool:
+        """The question, as a part of what was written."""
+        return self.asked.rstrip("。？") in receipt
+
     def may_mean(self, deed: Reading) -> bool:
         """下周休年假 and 下午开支委会 may be no more than the occasion of his question."""
         own = _IN_SO_MANY_WORDS.get(deed.intent)

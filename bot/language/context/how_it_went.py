@@ -101,6 +101,11 @@ def only_guesses(shown: str) -> bool:
     return "您是想……？" in shown
 
 
+def passes_it_over(shown: str) -> bool:
+    """It only says that the card waits, or shows it as it was."""
+    return shows_it_in_vain(shown) or (shown.startswith("“") and "，等您确认：" in shown)
+
+
 def rows_of_a_card(shown: str) -> list[str]:
     """A line for each of its matters, then its remarks."""
     return shown.partition("【请确认】")[2].splitlines()

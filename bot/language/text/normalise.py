@@ -52,7 +52,7 @@ _LATIN_STOP = phrase(
 _TICKS = "√✓✔☑✅"
 _TICKED = phrase(f"(?<=[\u4e00-\u9fff])[ ]?[{_TICKS}×✗✘❌](?![今明昨]天)")
 """雷鸣√ 李强×: a list of who came, ticked off."""
-_HEADS_VERDICTS = phrase("批假|请假审批|审批")
+_HEADS_VERDICTS = phrase("^(?:批假|请假审批)[：:，, \n]*")
 _PLAIN = phrase(r"[\u4e00-\u9fff，。、；？！]*|[\u4e00-\u9fff]+(?: [\u4e00-\u9fff]+)+")
 """Nothing in it has another form; most messages are like that."""
 _SLASH = phrase(r"(?<=[\u4e00-\u9fff])/|/(?=[\u4e00-\u9fff])")
@@ -93,8 +93,8 @@ def clean(text: str) -> str:
         text,
     )
     if len(_TICKED.findall(text)) > 1:
-        yes, no = ("同意", "不同意") if _HEADS_VERDICTS.match(text) else ("到", "缺席")
-        text = _TICKED.sub(lambda found: yes if found[0][-1] in _TICKS else no, text)
+        yes, no = ("的假同意", "的假不同意") if _HEADS_VERDICTS.match(text) else ("到", "缺席")
+        text = _TICKED.sub(lambda found: yes if found[0][-1] in _TICKS else no, _HEADS_VERDICTS.sub("", text))
     text = _PICTURE.sub("", text.replace("\r\n", "\n"))
     text = unicodedata.normalize("NFKC", text).translate(_PUNCTUATION)
     if "@" in text:
