@@ -25,6 +25,7 @@ from bot.language.context.which_record import calls_it_something
 from bot.language.intents import SHOWN_FIRST, Intent, Reading, Settles, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.marks import NAME, PERIOD
 from bot.language.marking.said import Said
 from bot.language.marking.said import reading as said_of
@@ -209,6 +210,7 @@ def _more_of_it(before: Reading, reading: Reading, said: Said) -> Understanding 
     if (
         before.intent not in STUDIES
         or not new
+        or (said.says(DeedCue.BESIDE_THE_LAST) and not in_truth)
         or not (in_truth or (adds and (of_it or set(new).isdisjoint(before.slots))))
     ):
         return None

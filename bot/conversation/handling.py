@@ -25,6 +25,7 @@ from bot.conversation.by_themselves import NOTED
 from bot.conversation.calling_back import to_be_shown
 from bot.conversation.chasing import by_his_name
 from bot.conversation.decider_urged import to_verify_it
+from bot.conversation.deciding import DECIDES
 from bot.conversation.down_the_list import of_the_listed
 from bot.conversation.each_its_verdict import of_each_request
 from bot.conversation.each_matter import as_usual, each_matter
@@ -56,7 +57,7 @@ from bot.conversation.undone import left_undone, meetings_left_out
 from bot.conversation.with_its_words import step_with_its_words
 from bot.domain.refusal import Refusal
 from bot.language.choice.labels import named
-from bot.language.choice.offering import is_shown_anyway
+from bot.language.choice.offering import is_shown_anyway, shall_i
 from bot.language.choice.unreal import wants_nothing_done
 from bot.language.context.how_it_went import is_a_card
 from bot.language.context.replies import is_at_a_loss
@@ -227,6 +228,8 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
         if expected := still_expected(message, readings, work):
             reply = joined([Reply(expected), reply] if reply.card else [reply, Reply(expected)])
         return joined([reply, Reply(undone)]) if undone else reply
+    if readings[1:] and asked.text == shall_i(readings[0]) and all(one.intent in DECIDES for one in readings):
+        return together(message, tuple(map(shown_first, readings)), work)  # the question names only the first
     route = route_of(message, message.reading)  # what is not open here need not be asked about
     several_planned = route.knows and asked.lacks == "date" and len(readings) > 1
     if several_planned or (asked.lacks == "item" and any(route_of(message, one).finds for one in readings)):

@@ -103,6 +103,12 @@ def asked_about(message: Message, alone: Understanding, said: Said, work: Work) 
     if not alone.readings or any("item" in one.slots for one in alone.readings) or alone.parts:
         return None
     first, branch = alone.readings[0], said.branch_name(default=False)
+    if (
+        first.intent is Intent.ADD_FINDING
+        and alone.asked is None
+        and first.slots.keys() & {"due_on", "severity"}
+    ):
+        return None  # with its term, it is a new one
     asks = (
         said.asks
         or said.says(Cue.ONLY_TO_SEE)

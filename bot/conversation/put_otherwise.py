@@ -38,6 +38,7 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said, reading
 from bot.language.slots.activities import kind_named, names_a_service
+from bot.language.slots.nudging import WORDS
 from bot.language.slots.pledging import STEP, step_named
 from bot.language.slots.service_words import topic_instead
 from bot.store.entry import OwnRecord
@@ -109,7 +110,8 @@ def _for_some_of_them(said: Said, before: Reading, now: Reading) -> Understandin
 
 def _of_the_same_kind(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """结对共建李强也去了; 张明还没评诺: what has just been logged is called by its kind, and is no second one."""
-    kind = kind_named(said) if scored_words.may_be_of_the_last(said) else None
+    is_for_a_colleague = any(WORDS in one.slots for one in alone.readings) or said.says(Cue.TELL_HIM)
+    kind = kind_named(said) if scored_words.may_be_of_the_last(said) and not is_for_a_colleague else None
     own = work.own.last(message.sender.account, message.at - JUST) if kind else None
     before = as_told(own, work) if own is not None else None
     if own is None or before is None or before.slots.get("activity") != kind or kind == "training":

@@ -30,7 +30,7 @@ _NAMED = phrase(
 )
 _HOW_MANY = phrase(f"[这那]?(?P<many>{NUMBER})[个条]")
 _WHEN_SHOWN = phrase(f"{PART}(?=那)")
-MAY_BE_AN_ORDER = phrase("确[认定]|[登记存交报定发转签设恩]|下达|彳亍|哈哈|对对")
+MAY_BE_AN_ORDER = phrase("确[认定]|[登记存交报定发转签设恩捎]|下(?:达|吧|$)|彳亍|哈哈|对对")
 
 
 class GoAhead(NamedTuple):
@@ -58,7 +58,7 @@ def _is_an_order(said: Said, card: Shown) -> bool:
     if _ONLY_CHECKS.search(said.words) or said.words.rstrip().endswith("？"):
         return False
     verbs = {card.called(at).verb for at in card.rows}
-    order = f"(?:确[认定](?:无误)?{f'|{min(verbs)}' * (len(verbs) == 1)})(?:[出上下][去来]|[上起]|(?<=[记存])下|得(?=啦))?(?![了过]|给我)"
+    order = f"(?:确[认定](?:无误)?{f'|{min(verbs)}' * (len(verbs) == 1)})(?:[出上下过]?去|[出上下]来|[上起]|(?<=[记存])下|得(?=啦))?(?![了过]|给我)"
     text = _HOW_MANY.sub(lambda one: "那个" if _counts_them(said, one, card) else one[0], said.text)
     text = _WHEN_SHOWN.sub("刚才", text)
     marks, text = _NAMED.findall(text), _NAMED.sub("", text)

@@ -50,6 +50,8 @@ _NAMES_ONE = phrase("不是[，。 ]*(?:我)?(?:是|说|讲|要)")
 """不是，我是说学习去不了: a no to how it was taken, and the answer."""
 _BOTH = phrase("(?:算了|罢了)[，。 ]*(?:就|那就)?(?:这样|这么着)(?:吧|了)")
 """算了，就这样吧 may be either: it is asked once more."""
+_AS_IT_IS = phrase("(?:算了|罢了)[，。 ]*[那就先]*(?:按?这[样么]|按这个)(?:登记?|记|发|报|提交)[吧了。]*")
+"""With the deed's own word it is a yes."""
 _WITH_A_TERM = frozenset({Intent.ADD_FINDING, Intent.EXTEND_ITEM, Intent.PLAN_ITEM, Intent.NOTIFY})
 _TERM = phrase(f"(?:^|^不是{DAY}，)[^，。]{{0,6}}{DAY}(?:之前|以前|前)|期限[^，。]{{0,4}}{DAY}")
 """24号之前吧, while a problem with its term is on the card."""
@@ -90,6 +92,8 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
         return Settles.ANSWER
     if said.words == NONE_OF_THESE.label and not waiting.question:
         return Settles.ASIDE  # a button of something else
+    if not waiting.question and _AS_IT_IS.fullmatch(said.words):
+        return Settles.CONFIRM
     if _ENDS_WITH_A_NO.search(said.words) or (how is Settles.ASIDE and _NOT_TO_BE_KEPT.search(said.words)):
         return Settles.CANCEL
     if _is_just_the_answer(said, waiting):

@@ -32,10 +32,10 @@ _CALLED = {
     Intent.PLAN_MEETING: Called("定", f"{_MEETING}|预告|安排"),
     Intent.MOVE_MEETING: Called("定", f"{_MEETING}|改期|改时间"),
     Intent.SUBMIT_ITEM: Called("提?交|报", "整改|问题"),
-    Intent.ADD_FINDING: Called("下达|发", "问题|单子"),
+    Intent.ADD_FINDING: Called("下[达发]?|发", "问题|单子"),
     Intent.VERIFY_ITEM: Called("确认", "验收|销号"),
     Intent.APPROVE: Called("确认", "批?假|延期"),
-    Intent.NOTIFY: Called("发送?|转告?", "通知|提醒|消息|催办|转告|话"),
+    Intent.NOTIFY: Called("发送?|转告?|捎", "通知|提醒|消息|催办|转告|话"),
 }
 _A_REMINDER, _A_RESULT = Called("[定设]", "提醒|闹钟"), Called("签发?", "检查结果")
 _ANY_OTHER = Called("确认", "(?!)")

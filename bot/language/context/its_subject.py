@@ -12,7 +12,7 @@ _WHOSE = phrase(f"(?:{BRANCH}|{NAME}|全院|{NUMBER}党?小?组|(?:我们|咱们
 _WHEN = phrase(f"(?:{DAY}|{PERIOD}|[上下]{NUMBER}?[次回])+")
 _OFFICE = "副?书记|(?:组织|宣传|纪检)委员|小?组长"
 _WHAT = phrase(
-    f"{EVENT}|{ITEM}|谈[心话]+|志愿(?:服务)?|请?假|学时|[出考]勤|缺席|补学|党费|整改|检查|入党|会议(?=材料|记录)|[承践评]诺|{_OFFICE}"
+    f"{EVENT}|{ITEM}|谈[心话]+|志愿(?:服务)?|请?假|学时|[出考]勤|缺席|补学|党费|整改|检查|入党|会议(?=材料|记录)|(?<=还)学(?=不)|[承践评]诺|{_OFFICE}"
 )
 _NAMED = {
     "talk": "谈心谈话", "talked": "谈心谈话", "inspection": "检查", "leave": "请假", "own_service": "志愿服务",

@@ -17,6 +17,7 @@ _YES = phrase(
 _LATER = "先[放搁]|放一?放|先不|先别|再[说讲问看想]|(?<=.)等[等一我]|缓一?缓"
 _PUT_OFF = phrase(f"(?:(?![批准]了|同意)[^，。 吧了]){{0,8}}(?:{_LATER})[^，。 ]{{0,3}}")
 _HE_IS_PUT_OFF = phrase(f"[^，。]{{0,8}}，[^，。]{{0,6}}(?:{_LATER})")
+_IS_TO_BE_ASKED = phrase("(?:的假?|那个)我再[问看想]")
 _LIKEWISE = phrase("也|一[起块并]|还有|同样|一样")
 _RELENTS = phrase("算了|还是|改[成为]|不对|错了|等[等下会]|收回")
 _BESIDE_NAMES = phrase(
@@ -39,6 +40,8 @@ def puts_off(words: str, name: str) -> bool:
     """孙涛的先放一放; 孙涛的时间还早，等我问过他再说."""
     behind = words.partition(name)[2]
     of_him = _HE_IS_PUT_OFF.match(behind) is not None and grants(behind) is None
+    of_him = of_him and f"先批{name}" not in words
+    of_him = of_him or _IS_TO_BE_ASKED.match(words.rpartition(name)[2]) is not None
     return of_him or any(name in one for one in _PUT_OFF.findall(words))
 
 

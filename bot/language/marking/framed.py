@@ -32,6 +32,8 @@ _MEANWHILE = phrase(f"^的?{EVENT}?我?(?:请个?假|[去来]不了)|^{PART}?(?:
 """下个月出差，11号的学习请假"""
 _GOES_ON_TO_ANOTHER = phrase(f"[和、跟]{DAY}")
 """1月4号到8号、18号到22号: the end of a stretch hands its month on."""
+_ONLY_A_SLIP, A_WEEK = phrase("[， ]*[哦啊]?不对?[， ]+是?"), 7
+"""11月25号，不对，26号"""
 _ONLY_ITS_DAY = phrase(f"$|{PART}|{TIME}|那天|吧|[开上搞谈讲学去做](?:的|吧|$)")
 
 
@@ -87,6 +89,8 @@ def _holds_on(first: re.Match[str], second: re.Match[str], marks: Marks) -> bool
         return bool(is_its_day and is_of_it) and not (is_missed or _NOT_THEN.search(between))
     if between in ("和", "、", "跟", " ") and before.day and day.day:
         return bool(day.day > before.day)  # 1月8日请假，15日、22日也请
+    if _ONLY_A_SLIP.fullmatch(between) and before.day and day.day and abs(day.day - before.day) <= A_WEEK:
+        return True
     if between in ("到", "至") and before.day and day.day and _GOES_ON_TO_ANOTHER.match(text, second.end()):
         return bool(day.day > before.day)
     if not _is_the_same_deed(opening, leads, follows):
