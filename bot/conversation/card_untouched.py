@@ -6,6 +6,7 @@ from bot.chat import Reply
 from bot.conversation import set_aside, waiting
 from bot.conversation.answer_and_change import AsTheNextMessage
 from bot.conversation.change_by_change import facts_of
+from bot.conversation.deciding import DECIDES
 from bot.conversation.handling import Unwanted, together
 from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry, Tried, tried
@@ -55,4 +56,6 @@ def _is_another(told: tuple[Reading, ...], shown: tuple[Reading, ...]) -> bool:
     kinds = {one.intent for one in shown}
     of_a_record = {Intent.AMEND, Intent.REVOKE, *(() if kinds == {Intent.NOTIFY} else (Intent.MOVE_MEETING,))}
     of_its_roll = {Intent.LEAVE, Intent.CHECK_IN} if Intent.LOG_MEETING in kinds else set()
+    if any(one.intent in DECIDES | {Intent.VERIFY_ITEM} for one in told):
+        return False  # of which request, only the scene would tell
     return all(one.intent not in kinds | of_a_record | of_its_roll for one in told)

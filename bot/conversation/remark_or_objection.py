@@ -50,9 +50,11 @@ def _has_taken_a_value(card: CardOnTrial, usual: Tried) -> bool:
     """A day, an hour, a branch or a name that owes dues; or the card has given way to a guess."""
     if usual.wrote or len(card.shown.readings) != 1 or len(usual.waits) != 1 or card.stands(usual):
         return False
-    if usual.waits[0].intent is not card.shown.readings[0].intent:
+    if usual.waits[0].intent is not card.shown.readings[0].intent or card.is_replaced(usual):
         return how_it_went.only_guesses(usual.reply.text)
-    return usual.waits[0].intent is Intent.LOG_DUES or not card.changed(usual).isdisjoint(_TAKE_ANY_VALUE)
+    changed = card.changed(usual)
+    is_a_value = not changed.isdisjoint(_TAKE_ANY_VALUE) and "text" not in changed
+    return is_a_value or usual.waits[0].intent is Intent.LOG_DUES
 
 
 def _behind_a_yes(card: CardOnTrial, words: str, agreed: Tried, left: float) -> Iterator[SecondTry]:
@@ -100,6 +102,12 @@ def _by_its_point(card: CardOnTrial, words: str) -> Reply:
         for point in filter(None, (clause, objections.its_time(card.marked(clause)))):
             now = card.as_a_change(point)
             changed = card.changed(now) - _TAKE_ANY_WORDS if now is not None else set()
+            if (
+                now is not None
+                and now.waits[0].intent is Intent.LOG_DUES
+                and now.waits[0].slots.get("present") == "all"
+            ):
+                continue  # 刘洋交过了 does not say that all have
             if changed and not (objections.adds(clause) and changed & _TAKE_ANY_VALUE):
                 return card.goes_on(point, is_pieced=True)
     raise Unwanted

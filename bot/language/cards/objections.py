@@ -9,7 +9,7 @@ _CLAUSE = phrase("[^，。；！~ ]+")
 _NAMES_A_TOPIC = phrase("[主议]题|题目|内容|讨论|研究|[讲学]的")
 _A_TIME = phrase(f"{DAY}|{TIME}|{LENGTH}")
 _ONLY_WHEN = phrase(
-    f"{_A_TIME.pattern}|{PART}|{EVENT}|不是|其实|应该|实际|时间|日[期子]|时长|期限|开始|提前|推迟|一共|[改换][成为到]?|[之以]?前|改完|给他们"
+    f"{_A_TIME.pattern}|{PART}|{EVENT}|不是|其实|应该|实际|时间|日[期子]|时长|期限|开始|提前|推迟|一共|[改换][成为到]?|[之以]?前|改完|给他们|就[行好]"
     "|[给限是就才在到从早晚开上干学搞做谈去的了吧啊哈呀，。 ]"
 )
 _WHEN = phrase(f"(?:{DAY}|{PART}|{TIME})+")

@@ -72,7 +72,7 @@ _OF_ITS_WAY, _OF_OTHERS = (
     phrase("谁.{0,2}(?:验收|批)|到期|期限|得分|扣"),
     phrase(f"{ITEM}|号|还有|哪些|几[个条]|剩|其[他余]|[那另]"),
 )
-_BEGINS_WITH_A_NUMBER = phrase("[0-9]{1,3}号的?(?:期限|什么时候|哪天|到期|怎么样|验收)")
+_BEGINS_WITH_A_NUMBER = phrase("([0-9]{1,3}号)的?(?:期限|(?:什么时候|哪天)?到期)")
 _THE_NEXT_ONE = phrase("下一?[次回][^，。学]*$")
 _HOW_MUCH_IN_ALL = phrase(
     "(?:(?:登?记|加)[上好完]?[以之]?后?)?再?(?:[帮给]我)?(?:[查看算报][一查看算]?[下个]?)?我?(?:现在|今年)?"
@@ -197,8 +197,9 @@ def in_full(asked: Said, told: Said, deed: Reading) -> list[str]:
         _NAMES_ITS_OWN
     )
     is_of_it = "item" in deed.slots and asked.has(_OF_ITS_WAY) and not asked.has(_OF_OTHERS)
-    has_its_number = "item" in deed.slots and _BEGINS_WITH_A_NUMBER.match(asked.words) is not None
-    subject = its_subject(deed) if (leans or is_of_it) and not has_its_number else ""
+    if "item" in deed.slots and (other := _BEGINS_WITH_A_NUMBER.match(asked.words)):
+        return [f"{other[1]}问题怎么样了"]
+    subject = its_subject(deed) if leans or is_of_it else ""
     if subject and deed.intent is Intent.CANCEL_MEETING and "扣" in words:
         return [f"不开{subject}扣几分"]
     return [subject + _THIS.sub("", words), words] if subject else [words]
