@@ -35,9 +35,9 @@ def own_file(said: Said, read: Understanding) -> Understanding | None:
     of_others = said.first(NAME) or said.first(BRANCH) or _WHO_MAY.search(said.words)
     if is_more or of_others or len(intents) > 1:
         return None
-    is_wanted = _HIS_RECORD.search(said.words) and _AS_A_FILE.search(said.words)
+    is_his = _HIS_RECORD.search(said.words) and _AS_A_FILE.search(said.words)
     has_only_his = not (said.speaker.offices or said.speaker.roles) and intents == {Intent.EXPORT}
-    is_wanted = is_wanted or (has_only_his and _OF_A_YEAR.match(said.words))
+    is_wanted = is_his or (has_only_his and _OF_A_YEAR.match(said.words))
     return Understanding((reading(Intent.QUERY_OWN, what=OWN_FILE, year=said.year()),)) if is_wanted else None
 
 
