@@ -102,7 +102,7 @@ def _hours(message: Message, work: Work, first: date, last: date) -> str:
     if message.sender.is_mobile(message.today):
         credited = f"名册上您是流动在外，不算在应到里，不对的话请找{whom.office(message)}。{credited}"
     is_a_year = first == date(first.year, 1, 1) and (
-        first.year == message.today.year or last == date(first.year, 12, 31)
+        first.year == message.today.year or (last == date(first.year, 12, 31) and had > 0)
     )
     if not is_a_year or needed is None:
         return f"{credited}。"
