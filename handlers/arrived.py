@@ -12,7 +12,7 @@ from bot.conversation.spoken_of import receipt_of_the_last_sent, shown_before_th
 from bot.domain.people import Person
 from bot.ground.clock import ZONE
 from bot.language.context import replies
-from bot.language.exactly.arrived import ARRIVED, FOR_HIM, NOTICE_ARRIVED
+from bot.language.exactly.arrived import ANSWERED, ARRIVED, FOR_HIM, NOTICE_ARRIVED
 from bot.language.intents import Intent
 from bot.store.promises import Promise
 from bot.store.work import Work
@@ -39,7 +39,13 @@ def arrived(message: Message, work: Work) -> Reply:
         return Reply(
             f"最近{LATELY.days}天没有以您的名义发给{whom}的话。您确认过的提醒是照发的，看没看到我不知道。"
         )
-    return Reply(_became_of(his[-1], whom))
+    if not message.slots.get(ANSWERED):
+        return Reply(_became_of(his[-1], whom))
+    since = notices_in_words.received(work, message.sender, his[-1].not_before)
+    answers = [one.reply.text for one in since if notices_in_words.is_from(one, person)]
+    if answers:
+        return Reply(answers[-1])
+    return Reply(f"{_became_of(his[-1], whom)}对方还没有通过我回话；直接回给您的，我看不到。")
 
 
 def _is_on_his_behalf(promise: Promise, message: Message, to: Person) -> bool:

@@ -239,7 +239,11 @@ def _whose(message: Message, case: Case) -> str:
     if case.stage is Stage.SUBMITTED and message.slots.get("state") == "submitted":
         verifiers = problems.verifiers(message.roster, case, message.today)
         is_anothers = bool(verifiers) and message.sender not in verifiers
-        return f"，验收人{wording.listed(one.name for one in verifiers)}" * is_anothers
+        done = case.submission.note if case.submission is not None else ""
+        return (
+            f"，验收人{wording.listed(one.name for one in verifiers)}" * is_anothers
+            + f"。整改情况：{done}" * bool(done)
+        )
     if not message.says(ProblemCue.WHO_SEES_TO_IT) or not case.being_worked_on:
         return ""
     person = message.roster.person(case.responsible)

@@ -7,7 +7,7 @@ from bot import wording
 from bot.affairs import leave, records, study
 from bot.affairs.plans import what_became_of
 from bot.chat import Reply
-from bot.conversation import owed_study, waiting
+from bot.conversation import owed_study, waiting, whom
 from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import as_one_that_has_been, period_of
@@ -15,9 +15,12 @@ from bot.domain import permissions
 from bot.domain.activity import Leave, Presence, Reason
 from bot.domain.ledger import Pledge
 from bot.domain.measures.volunteer import Volunteering
+from bot.ground.clock import ZONE
 from bot.language.choice.offering import SAY_YES
+from bot.language.exactly.of_himself import SERVICE_TO_COME
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.score_cues import ScoreCue
 from bot.store.work import Work
 
@@ -160,6 +163,16 @@ def own_service(message: Message, work: Work) -> Reply:
     )
 
 
+@routes.on(Intent.QUERY_OWN, title="还有没有志愿活动", reads=True, about=SERVICE_TO_COME)
+def service_to_come(message: Message, work: Work) -> Reply:
+    """Services are not planned here, so the calendar would wrongly say that there is none."""
+    so_far = own_service(message, work).text.partition("\n")[0]
+    return Reply(
+        f"志愿服务的安排我这里没有，可以问{whom.to_ask(message)}。自己参加的也可以登记，做完说一声就行。\n{so_far}",
+        aside=_in_private(),
+    )
+
+
 @routes.on(Intent.QUERY_OWN, title="我的先锋创绩", reads=True, about="own_pledge")
 def own_pledge(message: Message, work: Work) -> Reply:
     """Days are kept, not words [meetings 11]."""
@@ -250,6 +263,9 @@ def _state(message: Message, one: Leave) -> str:
     """Also who asked for it, if it was somebody else; and of what waits who decides on it: he can be asked."""
     asker = message.roster.person(one.asked_by) if one.asked_by != one.account else None
     by = f"{wording.comrade(asker)}代您提的，" if asker is not None else ""
+    wonders = message.says(DeedCue.WHEN_IT_WAS_ASKED_FOR) or message.particulars.knows_of_no_leave
+    if wonders and one.asked_at is not None:
+        by = f"{wording.moment(one.asked_at.astimezone(ZONE))}{by or '您本人提的，'}"
     return f"{by}{_how_far(message, one)}"
 
 

@@ -11,6 +11,7 @@ from bot.conversation.slots import branch_of
 from bot.domain import permissions
 from bot.domain.people import OFFICE_NAMES, Office, Person, Status
 from bot.language.exactly.no_such_branch import NO_SUCH_BRANCH
+from bot.language.exactly.of_himself import OWN_GROUP
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.store.work import Work
@@ -33,6 +34,21 @@ def members(message: Message, work: Work) -> Reply:
     known = [] if known == [message.sender] != people else known  # he would seem to be the whole group
     rest = [f"完整的名单可以问{whom.to_ask(message)}。"] if len(known) < len(people) else []
     return Reply("\n".join([f"{whose}{_counted(people)}。", *_by_group(known), *rest]))
+
+
+@routes.on(Intent.WHOAMI, title="我在哪个党小组", reads=True, about=OWN_GROUP)
+def own_group(message: Message, work: Work) -> Reply:
+    del work
+    by = message.sender
+    if by.group is None:
+        return Reply(f"您在{by.branch}，名册上没有给您分党小组。", aside=wording.IN_PRIVATE)
+    leaders = [
+        "您" if one == by else wording.comrade(one)
+        for one in message.roster.members(by.branch, message.today)
+        if one.group == by.group and Office.GROUP_LEADER in one.offices_on(message.today)
+    ]
+    led = f"，组长是{wording.listed(leaders)}" if leaders else ""
+    return Reply(f"您在{by.branch}{wording.group_name(by.group)}{led}。", aside=wording.IN_PRIVATE)
 
 
 @routes.on(Intent.WHOAMI, title="没有这个支部", reads=True, about=NO_SUCH_BRANCH)

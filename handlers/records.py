@@ -26,6 +26,7 @@ from bot.domain.activity import (
 from bot.domain.calendar import days
 from bot.domain.ledger import SERVICE_NAMES, Pledge
 from bot.domain.measures.outcome import rounded
+from bot.language.exactly.of_himself import OWN_STUDIES
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
@@ -83,6 +84,24 @@ def own_records(message: Message, work: Work) -> Reply:
     return Reply("\n".join(line for line in lines if line), aside=wording.OWN_IN_PRIVATE)
 
 
+@routes.on(Intent.QUERY_OWN, title="我的自学", reads=True, about=OWN_STUDIES)
+def own_studies(message: Message, work: Work) -> Reply:
+    first, last = period_of(message) or (date(message.today.year, 1, 1), message.today)
+    entries = sorted(_by_himself(message, work, first, last), key=lambda one: one.on)
+    in_all = "".join(_alone(message, work, first, last)) or "没有登记自学"
+    head = f"{_span(message, first, last)}：{in_all}。{'自学单独记着，不计入集中学习学时。' * bool(entries)}"
+    lines = (
+        "，".join(
+            filter(
+                None, (wording.day_of_week(one.on), one.minutes and wording.duration(one.minutes), one.topic)
+            )
+        )
+        for one in entries[-2 * LATEST :]
+    )
+    earlier = ["更早的可以按月问，如“我3月的自学记录”。"] * (len(entries) > 2 * LATEST)
+    return Reply("\n".join([head, *lines, *earlier]), aside=wording.OWN_IN_PRIVATE)
+
+
 # ---------------------------------------------------------------------- the sentences
 
 
@@ -124,8 +143,12 @@ def _beside(message: Message, work: Work, first: date, last: date) -> str:
     return f"{'，'.join(known)}。" if known else ""
 
 
+def _by_himself(message: Message, work: Work, first: date, last: date) -> list[StudyEntry]:
+    return [one for one in work.studies.entries(message.sender.account, first, last) if _is_own(work, one)]
+
+
 def _alone(message: Message, work: Work, first: date, last: date) -> list[str]:
-    alone = [one for one in work.studies.entries(message.sender.account, first, last) if _is_own(work, one)]
+    alone = _by_himself(message, work, first, last)
     minutes = sum(entry.minutes or 0 for entry in alone)
     return [f"自学{len(alone)}次" + (f"共{wording.duration(minutes)}" if minutes else "")] * bool(alone)
 

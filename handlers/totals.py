@@ -7,7 +7,7 @@ from datetime import date
 from bot import wording
 from bot.affairs import leave
 from bot.chat import Reply
-from bot.conversation.behind import of_all
+from bot.conversation.behind import of_all, signed_in_so_far
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import event_of, period_of
 from bot.domain import permissions
@@ -50,6 +50,11 @@ def totals(message: Message, work: Work) -> Reply:
     ]
     if not named and len(branches) <= MOST and (each := _branch_by_branch(message, held, served, branches)):
         return Reply("\n".join([f"{wording.stretch(first, last)}各支部，按已登记的算：", *each]))
+    if first == last and not named and not held and not served and not message.says(Cue.VOLUNTEERING):
+        nothing = (
+            f"{wording.day_of_week(first)}还没有支部登记{EVENT_NAMES[event] if event else '会议和学习'}。"
+        )
+        return Reply(nothing + signed_in_so_far(work, branches, event, first))
     kinds = Counter(one.event for one in held)
     lines = (
         f"{wording.stretch(first, last)}{named.name if named else '各支部合计'}，按已登记的算：",

@@ -9,15 +9,17 @@ from bot.affairs import lacking, records, standings, turnouts
 from bot.affairs.turnouts import OfPerson
 from bot.chat import Reply
 from bot.conversation import namesakes, whom
+from bot.conversation.handling import together
 from bot.conversation.joining import joined
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import event_of, period_of
 from bot.domain.activity import THERE
 from bot.domain.measures.outcome import rounded
 from bot.domain.people import Person
-from bot.language.intents import Intent
+from bot.language.intents import Intent, Reading
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.store.work import Work
 
 routes = Router()
@@ -42,6 +44,10 @@ def of_everybody(message: Message, work: Work) -> Reply:
 
 def _of_a_branch(message: Message, work: Work, branch: str) -> Reply:
     today = message.today
+    if branch == ALL and period_of(message) and not message.says(DeedCue.PERSON_BY_PERSON):
+        return together(
+            message, [Reading(Intent.QUERY_MISSING, {**message.slots, "what": "totals", "each": True})], work
+        )
     if branch == ALL:
         return Reply(
             "每个人的到会情况按支部查，请说是哪个支部。全院的可以问“全院到会率多少”“哪些支部周五学习还没登记”。"

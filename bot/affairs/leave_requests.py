@@ -1,5 +1,6 @@
 """A leave that was asked for: who decides on it is told, once and in time, and told again when it has changed."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
@@ -53,21 +54,25 @@ def _ask(work: Work, request: Request, approver: Person, occasion: str) -> bool:
     return work.promises.add(key, work.people.reach(approver), _asks(request, key), urgent=True)
 
 
-def hurry(work: Work, by: Person, at: datetime) -> tuple[Person, bool] | None:
+def hurry(work: Work, by: Person, at: datetime, named: Sequence[Person]) -> tuple[Person, bool] | None:
     """Somebody asks that his requests be decided: at most once a day for the same one. None where nothing waits.
 
-    Returns who decides, and whether he has been told again now.
+    Returns who is asked (one of those `named` who may decide, else the usual one), and whether he has been told again now.
     """
     asked = [
         one
         for one in work.studies.leaves(by.account, at.date() - LATELY, at.date() + AHEAD)
         if one.state == "pending"
     ]
-    approver = permissions.leave_approver(work.people.roster(), by, at.date())
+    roster, today = work.people.roster(), at.date()
+    approver = permissions.leave_approver(roster, by, today)
     if not asked or approver is None:
         return None
-    told = [_ask(work, Request(one, by, approver), approver, f"hurry:{at.date()}") for one in asked]
-    return approver, any(told)
+    may = [one for one in named if permissions.may_approve_leave(roster, one, by, today)]
+    whom = may[0] if len(may) == 1 else approver
+    occasion = f"hurry:{today}" if whom == approver else f"hurry:{today}:{whom.account}"
+    told = [_ask(work, Request(one, by, whom), whom, occasion) for one in asked]
+    return whom, any(told)
 
 
 def call_off(work: Work, leave: Leave, person: Person, by: Person, *, shortened: bool = False) -> None:

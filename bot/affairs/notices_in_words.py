@@ -210,6 +210,16 @@ def is_from(promise: Promise, by: Person) -> bool:
     return promise.key.startswith(_his_keys(by))
 
 
+def told_lately(work: Work, by: Person) -> list[str]:
+    """The accounts of those for whom he has left a word, the newest last."""
+    told = f"{wording.comrade(by)}让我转告："
+    return [
+        _account(one)
+        for one in work.promises.under(_his_keys(by), work.at - LATELY)
+        if told in one.reply.text
+    ]
+
+
 def _his(work: Work, by: Person) -> list[Promise]:
     return work.promises.under(_his_keys(by), work.at - FARTHEST - LATELY)
 

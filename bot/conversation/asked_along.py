@@ -20,7 +20,7 @@ from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, tried
 from bot.domain.activity import Event
 from bot.language.context import replies
-from bot.language.context.asked_along import Halves, in_full
+from bot.language.context.asked_along import Halves, in_full, only_asks_what_now
 from bot.language.context.verdicts import verdict
 from bot.language.intents import SAID, WRITES, Intent, Reading, Understanding
 from bot.language.pruning.background import stands_alone
@@ -146,6 +146,8 @@ class AskedAlong:
             return None
         words, then = found
         if then.text.partition("\n")[0] in done.text:
+            return done
+        if replies.does_not_know(then.text) and only_asks_what_now(self.halves.asked):
             return done
         if replies.does_not_know(then.text):
             return self._beside(done, then.text.removeprefix("这个")) if self.halves.plainly_asks else done

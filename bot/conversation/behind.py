@@ -36,7 +36,8 @@ def of_all(message: Message, work: Work) -> Reply:
     head = f"{what}尚未登记的支部{len(owed)}个："
     one_each = all(len(of_branch) == 1 for of_branch in owed.values())
     if event not in (None, Event.GROUP_MEETING) and one_each:
-        signed = _signed_in(work, owed, event, first) if first == last and message.says(Cue.SIGNING) else ""
+        of_turnout = message.says(Cue.SIGNING) or message.says(Cue.RATE)
+        signed = signed_in_so_far(work, owed, event, first) if first == last and of_turnout else ""
         return Reply(f"{head}{these(owed, looked_after)}。{signed}")
     common = _common(owed)
     rest = {name: [one for one in missed if duties.label(one) not in common] for name, missed in owed.items()}
@@ -92,10 +93,12 @@ def _not_once(
     return f"{what}，没有一次都没登记的支部。次数还不够的有{len(behind)}个支部。"
 
 
-def _signed_in(work: Work, branches: Collection[str], event: Event, on: date) -> str:
+def signed_in_so_far(work: Work, branches: Collection[str], event: Event | None, on: date) -> str:
     """What members have said of themselves, where their branch has not logged it yet."""
     sessions = (
-        one for one in work.records.of_branches(branches, on, on, [State.PLANNED]) if one.event is event
+        one
+        for one in work.records.of_branches(branches, on, on, [State.PLANNED])
+        if event in (None, one.event)
     )
     came = Counter[str]()
     for session in sessions:

@@ -55,7 +55,10 @@ def the_card(
     )
     intents = _intents(of_the_same.understanding) if of_the_same is not None else set()
     is_of_it = bool(intents) and intents <= _OF_A_PLAN - (set() if told.is_of_its_time else {deed.intent})
-    if not (
+    says_no_again = message.reader.read(told.rest, message.sender, message.at).readings[:1] == (
+        Reading(Intent.CANCEL),
+    )
+    if says_no_again or not (
         is_of_it or told.was_mistaken or _is_another(said_alone(message, told.rest, work).understanding, deed)
     ):
         return None

@@ -67,7 +67,9 @@ def to_grant_leave(message: Message, said: Said, work: Work) -> Understanding | 
 
 def to_verify_it(message: Message, alone: Understanding, work: Work) -> tuple[PartSaid, ...]:
     """Where he names who has to, and has no words of his own for him."""
-    is_urged = urging.urges_to_verify(clean(message.text)) and not _does_something_else(alone)
+    words = clean(message.text)
+    by_name_alone = urging.urges_by_name(words) and not any(one.offices for one in people_named(message))
+    is_urged = (urging.urges_to_verify(words) or by_name_alone) and not _does_something_else(alone)
     named = people_named(message) if is_urged and not any(map(_says_more, alone.readings)) else []
     if not named or {one.person for one in awaited.to_verify(work, message.sender, message.today)}.isdisjoint(
         named

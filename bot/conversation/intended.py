@@ -9,7 +9,7 @@ from bot.language.intents import WRITES, Intent, Understanding
 from bot.language.marking.said import Said
 from bot.store.work import Work
 
-_AFTERWARDS = {
+AFTERWARDS = {
     Intended.MAKE_UP: "补完说“补学完了”就行。",
     Intended.SERVICE: "做完说一声就行，如“今天去社区做志愿服务，两个小时”。",
     Intended.TALK: "谈完由找人谈的一方说一声就行。",
@@ -31,7 +31,7 @@ def as_an_intention(message: Message, alone: Understanding, said: Said, work: Wo
     ):
         return None
     return noted(
-        f"好的，现在不登记。{_AFTERWARDS[what]}{_its_term(message, work) * (what is Intended.MAKE_UP)}"
+        f"好的，现在不登记。{AFTERWARDS[what]}{_its_term(message, work) * (what is Intended.MAKE_UP)}"
     )
 
 

@@ -29,6 +29,7 @@ def things(message: Message, alone: Understanding, work: Work) -> list[Reading]:
     """Questions about them; none where he may want something done, and has been offered that."""
     said = _said(message)
     offered = [one for choice in alone.asked.choices for one in choice.readings] if alone.asked else []
+    offered += [one for one in alone.readings if one.intent is Intent.LEAVE and "from" in one.slots]
     may_want = not (said.asks or said.says(Cue.ONLY_TO_SEE) or said.says(Cue.WHY_AWAY)) and any(
         one.intent in WRITES for one in offered
     )

@@ -1,6 +1,6 @@
 """催催他; 我又能来了: what somebody says of his own leave without naming it."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import leave, leave_requests
@@ -14,6 +14,7 @@ from bot.domain import permissions
 from bot.language.context import pronouns, replies
 from bot.language.context.given_back import can_only_come
 from bot.language.context.referring import can_come_after_all, day_he_comes, is_of_a_colleague, takes_part
+from bot.language.context.which_year import long_ago_or_next
 from bot.language.exactly.addressing import TO
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking import mood
@@ -177,6 +178,21 @@ def who_decides_it(message: Message, alone: Understanding, said: Said, work: Wor
     of_it = asks_who and replies.awaits_approval(shown_last(message, work))
     is_his = of_it and WRITES.isdisjoint(one.intent for one in alone.readings) and waits(message, work)
     return Understanding((Reading(Intent.QUERY_OWN, {"what": "leave"}),)) if is_his else None
+
+
+def of_the_month_to_come(
+    message: Message, alone: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """我1月的假, asked in December by somebody who has one then."""
+    (asked, *others) = alone.readings or (Reading(Intent.OTHER),)
+    is_of_leave = asked.intent is Intent.QUERY_OWN and asked.slots.get("what") == "leave" and not others
+    period = asked.slots.get("period") if is_of_leave else None
+    coming = said.aside().span(Tense.FUTURE) if period and long_ago_or_next(said, period["from"]) else None
+    if coming is None or not leave.standing(
+        work, message.sender, *map(date.fromisoformat, (coming["from"], coming["to"]))
+    ):
+        return None
+    return Understanding((Reading(asked.intent, {**asked.slots, "period": coming}),))
 
 
 def waits(message: Message, work: Work) -> bool:

@@ -201,7 +201,8 @@ def no_day(message: Message, alone: Understanding, said: Said, work: Work) -> Un
         return _each_of_them(message, said, work)
     if len(numbers) != 1 or len(alone.readings) != 1 or not _has_for_a_day(alone.readings[0], numbers[0]):
         return None
-    if said.event() is not None or said.says(Cue.OF_OTHER_DAYS):
+    urges_to_verify = alone.readings[0].slots.get("what") == "verifiers"
+    if said.event() is not None or said.says(Cue.OF_OTHER_DAYS) or urges_to_verify:
         return None
     is_at_hand = said.says(ProblemCue.OF_PROBLEMS) or numbers[0] in numbers_in(shown_last(message, work))
     is_at_hand = is_at_hand or (Role.INSPECTOR in message.sender.roles and said.says(ProblemCue.PROOF))

@@ -10,6 +10,7 @@ from bot.conversation.handling import Unwanted
 from bot.conversation.second_try import SecondTry, Tried
 from bot.conversation.yes_by_name import YES
 from bot.language.cards import behind_a_yes, objections
+from bot.language.cards.called_wrong import how_it_should_be
 from bot.language.cards.leaves_it import HARDLY, NOT_AT_ALL, SURELY
 from bot.language.context import how_it_went
 from bot.language.intents import Intent
@@ -26,6 +27,13 @@ def second_tries(card: CardOnTrial | None) -> list[SecondTry]:
     if card is None or not rest:
         return []
     agreed = card.as_a_yes(yes) if yes else None
+    if agreed is not None and (question := how_it_should_be(rest)):
+        asks = Reply(waiting.asks_how(card.card, question))
+        return [
+            SecondTry(
+                lambda usual: card.stands(usual) or usual.reply == agreed.reply, lambda: asks, _in_any_case
+            )
+        ]
     is_a_new_time = agreed and objections.is_only_a_time(card.marked(rest)) and card.as_a_change(rest)
     left = HARDLY if is_a_new_time else card.how_much_it_is_left(rest)
     if left >= SURELY:

@@ -7,6 +7,7 @@ from bot.conversation import (
     card_untouched,
     in_a_few_words,
     matter_in_hand,
+    not_done_yet,
     offer_taken,
     one_more_card,
     other_fridays,
@@ -35,6 +36,7 @@ def second_tries(
 ) -> list[SecondTry]:
     return [
         *called_off.the_record(message, work),
+        *not_done_yet.second_try(message, waits, work),
         *remark_or_objection.second_tries(on_trial(message, waits, goes_on, work)),
         *(asked_politely.as_an_order(message, goes_on) if waits is None else ()),
         *other_fridays.second_try(message, waits, work),

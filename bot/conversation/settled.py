@@ -16,6 +16,7 @@ from bot.conversation.same_branch import one_in_its_place
 from bot.conversation.scene import may_be_of_a_leave
 from bot.domain.refusal import LeaveKnown, Refusal
 from bot.language.cards import needed
+from bot.language.cards.called_wrong import how_it_should_be
 from bot.language.cards.choosing import offered, wanted
 from bot.language.cards.drafting.orders import may_be_of_its_words
 from bot.language.cards.on_hold import asks_to_wait, is_over
@@ -172,6 +173,8 @@ def _as_it_stands(message: Message, pending: Pending, work: Work) -> Reply:
     """That something is wrong was said, not what, or what is there already: a card is shown once more."""
     if not pending.shown:
         return Reply(waiting.question(pending))
+    if question := how_it_should_be(clean(message.text)):
+        return Reply(waiting.asks_how(pending, question))
     lead = waiting.AS_IT_READS if message.says(Cue.ASKS_HOW_IT_IS_DOWN) else waiting.unchanged(pending)
     return _once_more(message, pending, lead, work) or Reply(waiting.not_understood(pending))
 

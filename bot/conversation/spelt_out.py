@@ -16,6 +16,7 @@ from bot.conversation.while_asked import is_a_fresh_question
 from bot.domain import permissions
 from bot.domain.activity import Event, State
 from bot.domain.case import Stage
+from bot.language.cards import field_and_value
 from bot.language.cards.few_words import only_its_length
 from bot.language.cards.no_answer_yet import MAY_BE_ROUNDABOUT, bare_answer, is_the_reason
 from bot.language.context import (
@@ -63,6 +64,7 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
         _on_second_thought,
         _without_its_end,
         _with_its_month,
+        _with_its_fields,
         _with_its_labels,
         _with_its_branch,
         _by_its_place,
@@ -209,6 +211,14 @@ def _without_its_end(heard: Heard, listener: Listener, work: Work) -> Heard:
     if plan := its_end.the_plan_alone(said):
         return _as_if_said(plan, heard, listener)
     return heard._replace(sense=Sense(noted(_ONLY_ITS_BEGINNING), only_asks=True))
+
+
+def _with_its_fields(heard: Heard, listener: Listener, _work: Work) -> Heard:
+    incoming, by = heard.incoming, heard.speaker
+    if by is None or not by.offices or incoming.tap or not field_and_value.MAY_NAME_ONE.search(heard.text):
+        return heard
+    said = listener.reader(heard.roster).marked(heard.text, by, incoming.at)
+    return _as_if_said(field_and_value.in_plain_words(said), heard, listener)
 
 
 def _with_its_labels(heard: Heard, listener: Listener, work: Work) -> Heard:

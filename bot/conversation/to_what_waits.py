@@ -26,6 +26,7 @@ from bot.domain.refusal import NothingPending
 from bot.language.cards.and_more import has_more_to_settle
 from bot.language.cards.choosing import offered
 from bot.language.cards.in_its_word import leaves_it_to_us
+from bot.language.cards.no_no import asks_whether_he_must
 from bot.language.cards.reservations import is_no_answer
 from bot.language.context.beside_the_subject import is_only_a_question
 from bot.language.context.other_way import against_the_question, on_other_terms, other_way
@@ -74,6 +75,8 @@ def what_it_is_to_it(
     if not pending.shown and message.tap is None and is_no_answer(message.text.strip(), waits):
         return Settled(Settles.ASIDE, waits.readings)
     said = message.reader.marked(message.text, message.sender, message.at)
+    if pending.shown and asks_whether_he_must(said, waits):
+        return None
     if pending.shown and (
         known := other_way(said, waits)
         or as_known(message, understanding, said, waits, pending.asked_at, work)

@@ -240,6 +240,10 @@ def keeps_waiting(pending: Pending, *, may_reword: bool = False) -> str:
     return f"“{pending.shown}”{undone}，等您确认：没有错请回复“确认”，要改请直接说，不要了请回复“取消”。"
 
 
+def asks_how(card: Pending, question: str) -> str:
+    return f"“{card.shown}”{_undone(card)}，等您确认。{question}"
+
+
 def is_named(card: Pending, reply: Reply) -> bool:
     title = f"“{card.shown}”"
     return title in reply.text

@@ -37,6 +37,7 @@ from bot.conversation.draw_over import of_the_draw
 from bot.conversation.errands import for_a_third
 from bot.conversation.for_others import for_others
 from bot.conversation.held_after_all import dues_are_in, it_was_held
+from bot.conversation.his_answer import whether_he_has_answered
 from bot.conversation.his_mark import objected_to
 from bot.conversation.inspection_over import to_be_ended
 from bot.conversation.intended import as_an_intention
@@ -56,7 +57,9 @@ from bot.conversation.line_by_line import by_their_lines
 from bot.conversation.logged_before import of_a_logged_one
 from bot.conversation.made_up import which_were_made_up
 from bot.conversation.meeting_shown import of_the_meeting_shown
+from bot.conversation.missed_it import what_he_can_do
 from bot.conversation.no_pledge import no_step_of_his
+from bot.conversation.no_such_problem import without_unknown_problems
 from bot.conversation.of_all_branches import not_of_one_branch
 from bot.conversation.one_breath import of_its_records
 from bot.conversation.one_topic_more import with_one_topic_more
@@ -110,6 +113,7 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 
 TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     another_file,
+    _however_read(whether_he_has_answered),
     of_no_meeting,
     of_the_one_to_come,
     of_the_one_not_held,
@@ -207,6 +211,9 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     one_of_them.each_his_own_length,
     _however_read(one_of_them.not_made_up_after_all),
     there_or_not,
+    _however_read(what_he_can_do),
+    own_leave.of_the_month_to_come,
+    without_unknown_problems,
     of_one_of_several,
     at_which_of_the_day,
     lambda message, alone, _said, work: own_leave.hurried(message, alone, work),

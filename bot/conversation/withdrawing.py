@@ -159,8 +159,9 @@ def leave_alone(message: Message, work: Work) -> Reply | Proposal:
         ]
         if message.says(Cue.BACK_FROM_LEAVE) and not there:
             return Reply("好的。假到期就自动结束，不用销假。落下的学习可以问“我要补哪些”。")
-        counted = f"{wording.what_and_when(there[-1])}您已签到，按到会算。" if there else ""
-        return Reply(f"没有找到您可以撤回的请假，什么也没有撤销。{counted}")
+        if there:
+            return Reply(f"{wording.what_and_when(there[-1])}您已签到，按到会算，没有还要撤的假。")
+        return Reply("没有找到您可以撤回的请假，什么也没有撤销。")
     on = day_of(message)
     if on is not None and on > message.today and not leave.concerns(asked, None, on):
         return Reply(f"{wording.day(on)}您没有请假，什么也没有撤销。{wording.leave(asked)}照旧。")

@@ -1,7 +1,7 @@
 """Meetings and study sessions: what they are called, who is due, whether they may decide [meetings 1, 2]."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
 from enum import StrEnum
@@ -162,6 +162,7 @@ class Leave:
     state: str = "pending"  # pending, approved, refused, awaiting_person (asked by somebody else)
     asked_by: str = ""
     id: int = 0
+    asked_at: datetime | None = field(default=None, compare=False)
 
 
 @dataclass(frozen=True, slots=True)

@@ -349,6 +349,7 @@ class Studies:
             row["state"],
             row["recorded_by"] or "",
             row["id"],
+            row["recorded_at"],
         )
 
     def _talk(self, row: Row) -> Talk:

@@ -227,3 +227,11 @@ _CALLED: Mapping[str, str] = {
     Intent.LEAVE: "请假", Intent.MAKE_UP: "补学", Intent.LOG_STUDY: "自学", Intent.LOG_TALK: "谈心谈话", Intent.LOG_DUES: "党费",
     Intent.ADD_FINDING: "检查问题", "volunteering": "志愿服务", "training": "培训", "paired_building": "结对共建",
 }  # fmt: skip
+
+
+_WHAT_NOW = phrase("(?:你[看说]|[这那]个?|可|该|要)*(?:怎么|咋)[办整弄搞]好?[呢啊呀？。]*")
+
+
+def only_asks_what_now(asked: str) -> bool:
+    """你看这个怎么办: the deed is the answer."""
+    return _WHAT_NOW.fullmatch(asked) is not None

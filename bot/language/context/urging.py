@@ -45,6 +45,14 @@ def only_urges(words: str) -> bool:
     return _ONLY_URGES.fullmatch(words) is not None
 
 
+def urges_by_name(words: str) -> bool:
+    """催下赵明远: it says whom, and not what."""
+    return _BY_NAME.fullmatch(words) is not None
+
+
+_BY_NAME = phrase("(?:那|你|再|就|麻烦|帮我)*催[催一下]*[^催一下，。 ]{2,3}(?:同志)?(?:一下)?[吧啊呗呀。！]*")
+
+
 def request_shown(answer: str) -> str | None:
     """The one kind of request of which an answer says that it waits."""
     kinds = [kind for kind, waits in _WAITS.items() if waits.search(answer)]

@@ -10,6 +10,8 @@ from bot.language.phrase import phrase
 from bot.language.text.normalise import clean
 
 ARRIVED, NOTICE_ARRIVED, FOR_HIM = "word_arrived", "notice_arrived", "notices_for_him"
+ANSWERED = "answered"
+"""The slot that says that he waits for the other's answer."""
 LONGEST = 40
 _WHETHER = "(?:[捎带转送收]到|转告|发[给出]去?[他她]?)(?:了?(?:没有?|吗|冇)|了吧)[啊呀？?]*$"
 _MAY_ASK = phrase(_WHETHER)
@@ -32,6 +34,17 @@ _ANY_FOR_HIM = phrase(
     "(?:最近|这[几两]天|今天|这周)?(?:有(?:没有|啥|什么|新的?)+通知(?:是?我(?:还?没看到?|漏[看掉]?了?)的?)?[吗不没么]?有?"
     "|我(?:有没有|是不是)?(?:漏[看掉]?了?|错过了?)(?:啥|什么)通知了?[吗没]?|有(?:没有)?人给我(?:带话|留言|捎话)了?[吗没]?)[啊呀？?。]*"
 )
+
+
+_HAS_HE_ANSWERED = phrase(
+    "^(?!.*(?:假|批|延期|异议|验收|通知|大家|他们|[你谁]回|我回[复话]))(?=.*(?:[吗么没？]|没有)).*(?:回(?:话|复|信|音|我|消息)|答复)(?!“)"
+    "|^[^，。]{1,4}(?:回了(?:吗|没有?)|是?[怎咋]么?(?:说|回)的?)[啊呀？?]*$"
+)
+
+
+def asks_for_an_answer(words: str) -> bool:
+    """张书记回话了没有; 有回音吗"""
+    return len(words) <= LONGEST and _HAS_HE_ANSWERED.search(words) is not None
 
 
 def of_notices(text: str) -> Understanding | None:

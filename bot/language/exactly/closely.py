@@ -16,6 +16,7 @@ from bot.language.exactly.by_its_point import LONGEST, by_its_point
 from bot.language.exactly.closer import closer
 from bot.language.exactly.detours import Read
 from bot.language.exactly.each_question import each_question
+from bot.language.exactly.forgot_to_sign import NOT_SIGNED, forgot_to_sign
 from bot.language.exactly.gists import WHO_LOGS, has_gist, may_have_one, refined
 from bot.language.exactly.in_order import without_praise
 from bot.language.exactly.in_the_first import without_what_is_in_it
@@ -44,6 +45,7 @@ from bot.language.exactly.two_answers import SHORTEST, in_two, may_need_two
 from bot.language.exactly.urged import of_those_listed, urged_there
 from bot.language.exactly.who_is_told import MAY_NAME_THEM, told_anywhere
 from bot.language.exactly.whole_notice import MAY_TELL_ALL, with_all_that_is_told
+from bot.language.exactly.with_its_story import MAY_HAVE_ONE, with_its_story
 from bot.language.exactly.word_of_mouth import only_by_word_of_mouth
 from bot.language.exactly.worded import may_be_worded, worded
 from bot.language.intents import WRITES, Asked, Intent, PartSaid, Reading, Sure, Understanding
@@ -89,6 +91,10 @@ class Closely:
 
     def _in_full(self, text: str) -> Understanding:
         usual = self._as_told(text)
+        if MAY_HAVE_ONE.search(text):
+            usual = with_its_story(self.marked(text), usual)
+        if NOT_SIGNED.search(text):
+            usual = forgot_to_sign(self.marked(text), usual)
         if MAY_BE_A_REMINDER.search(text):
             usual = plain_reminder(self.marked(text), usual)
         if MAY_TELL_ALL.search(text):

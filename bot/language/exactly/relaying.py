@@ -188,9 +188,13 @@ def to_pass_on(said: Said) -> str:
 
 
 def _words(said: Said, place: Stretch) -> str:
-    words = _BESIDE.sub("", _WHY_NOT_HIMSELF.sub("", said.plain(said.text[place.start : place.end])))
+    words = without_asides(said.plain(said.text[place.start : place.end]))
     words = words.removesuffix("吗") if _CAN_YOU.match(said.words) else words
     return to_him(words) if len(words) >= ENOUGH - 1 and len(_ONLY_ASKS.sub("", words)) > 1 else ""
+
+
+def without_asides(words: str) -> str:
+    return _BESIDE.sub("", _WHY_NOT_HIMSELF.sub("", words))
 
 
 def to_him(words: str) -> str:

@@ -33,6 +33,11 @@ _ONE_TIME_AND_ANOTHER = phrase(
 _BESIDE = phrase(
     "^(?:[，。 ]|那个(?=[，。 ]|$)|我是说|晕(?![车船])|唉|哎呀?|哦|嗯|(?:好[吧的嘞滴]|行吧)[，。 ]+(?:那(?=[补交去学开]))?|啊？|那?(?:再|重新)[设定]一[下个]|一次(?!性)|对了|那就|好了|请?[自从].{1,3}起(?=[，。 ]|$)|我说的是提醒|不是[^，。]{1,6}[，。 ]+是?)+|(?:[，。？！ 吧呗啊哈呀]|吗(?=，我?怕|。?$)|行[不吗]行?|好[不吗]好?|可以[不吗]|谢谢|我?(?:怕|别)(?:我|到时候|又)?(?:忙|一忙起来就)?忘[了记]+|我记性不好)+$"
 )
+_ONLY_LEADS_IN = phrase("(?:^|(?<=[，。 ]))那么?就?$")
+_WHY_HE_NEEDS_IT = phrase(
+    "(?:^|[，。 ])(?:(?:我|[省免]得|不然|要不)(?![^，。 ]*[别不][要能]?忘)[^，。 ]{0,10}(?:[就老总爱会易又给我]忘|记不住|记性)[^，。 ]{0,3}"
+    "|我?(?:眼[睛神]|耳朵)[^，。 ]{0,3}(?:不好使?|花了|背)|我?(?:年纪|岁数)大了)(?=[，。 ]|$)"
+)
 _ONLY_WHEN = phrase(f"(?:{DAY}|{PART}|{TIME}|[，。 ])+")
 _EVERY_WEEK = phrase("每(?:个?(?:周|星期|礼拜))([一二三四五六日天])")
 _MIDNIGHT = phrase("(?:晚上?|夜里|半夜)(?:12|十二)[点:]")
@@ -64,7 +69,8 @@ def own_reminder(said: Said) -> Slots:
         day, hour = (day or said.today) + timedelta(days=1), f"00{hour[2:]}"
     if day is None and hour is not None:
         day = said.today + timedelta(days=hour <= f"{said.at:%H:%M}")
-    rest = said.text.replace(asking[0], "", 1) if asking is not None else said.text
+    before, _, behind = said.text.partition(asking[0]) if asking is not None else ("", "", said.text)
+    rest = _WHY_HE_NEEDS_IT.sub("", _ONLY_LEADS_IN.sub("", before)) + _WHY_HE_NEEDS_IT.sub("", behind)
     note = "" if _ONLY_WHEN.fullmatch(rest) else note_of(said.part(rest))
     return {"date": day, "time": hour, "note": note or None}
 

@@ -16,7 +16,7 @@ _SIGNS_IN = phrase(
     "|手机(?:[没冒]带|没电|忘带?|坏|不在身边)|[没忘]带手机|不会[弄用]|[记算]?迟到|不是我|一块儿?|好的|在(?=[，。 咯])|只|[补是]|[给帮替把]|[他她]们?|[俩仨]|我们?|咱们?|[这那]?几[个位]人?|一起|麻烦|请|你|先|算|登记|记|一下|[了呢啊呀啦吧哈的上咯])+"
 )
 _FOR_THEM = phrase(
-    f"(?:(?<![别不用要能没])[给帮替][他她]们?(?:[俩仨]|{NUMBER}[个位]?人?)?|[，。 ]一[起块]儿?|[他她](?:们|{NUMBER})[^我别不没]{{0,10}}给)也?(?:都|补个?)?签(?:上|一?下|个?到|了|{NUMBER}[个下])?[子吧啊哈呗嗷。]*$"
+    f"(?:(?<![别不用要能没])[给帮替][他她]们?(?:[俩仨]|{NUMBER}[个位]?人?)?|[，。 ]一[起块]儿?|[他她](?:们|{NUMBER})[^我别不没]{{0,10}}给)也?(?:都|补个?|一[起块]儿?)?签(?:上|一?下|个?到|了|{NUMBER}[个下])?[子吧啊哈呗嗷。]*$"
     f"|(?:[到来]了|说[他她]去了|在[这场我]|[也都]在(?=[，。 ])|坐[着这]).*(?<![别不用要能没])[给帮替][他她]们?(?:[俩仨]|{NUMBER}[个位]?人?)?(?:登记|[记登报])(?:上|一?下|个?到|{NUMBER}下)[吧啊哈呗。]*$"
 )
 _IN_HIS_STEAD = phrase(
@@ -29,6 +29,7 @@ _IN_HIS_STEAD = phrase(
 _IS_STILL_TO_COME = phrase(f"(?<=[到来]了)[，。 ](?:就差)?{NAME}还?没[到来]呢?。?$")
 _MYSELF = phrase("^到[了啦咯][，。 ].*也|(?<![帮给跟替让问])[我咱](?!可以|能|[边旁这身]|[作做]证|[替帮给代])")
 
+_WITH_THEM = phrase(f"^(?:[给帮]?我(?:本人)?[和跟、]{NAME}|[^。]*(?<![用别必])[帮给]我签(?![了过]))")
 
 MAY_SIGN = phrase("[给帮替][^，。]{1,12}签")
 
@@ -46,15 +47,15 @@ def signed_in(said: Said) -> list[str]:
     if said.has(_IN_HIS_STEAD):
         are_there = [one for one in re.split("[；。]", said.text) if not re.search(f"{ABSENT}|{LEAVE}", one)]
         there = said.part("".join(are_there)).known() or said.known()
-        himself = [said.speaker.name] * bool(
-            re.match(f"我(?:本人)?[和跟、]{NAME}|[^。]*(?<![用别必])[帮给]我签(?![了过])", said.text)
-        )
+        himself = [said.speaker.name] * (said.has(_WITH_THEM) or signs_himself_in(said))
         return list(dict.fromkeys([*himself, *(one.name for one in there if one != said.speaker)]))
     is_plain = said.mood is Mood.STATEMENT and (_SIGNS_IN.fullmatch(said.text) or said.has(_FOR_THEM))
     if not is_plain or re.search(f"{ABSENT}|{LEAVE}", said.words):
         return []
     people = [person.name for person in said.named()]
-    people += [said.speaker.name] * bool(_MYSELF.search(said.words))
+    people += [said.speaker.name] * (
+        bool(_MYSELF.search(said.words)) or said.has(_WITH_THEM) or signs_himself_in(said)
+    )
     found = list(dict.fromkeys(people))
     return [] if found == [said.speaker.name] else found
 
@@ -72,11 +73,16 @@ def is_for_the_one_named(said: Said) -> bool:
 _FOR_HIMSELF = phrase(
     "^我[^，。没不]{0,3}[到来][^，。]{0,6}了[，。 ][^他她]*(?:给|帮)我(?:签上|[签报打]个?[到卡])"
 )
+_IS_HERE = phrase(
+    f"(?:[^，。！ {NAME[1:-1]}]{{0,6}}[，。！ ])?(?:我?(?:已经?|也)?(?:[到来](?:会场|会议室)?[了啦咯喽]){{1,2}}|(?:[给帮]?我)?(?:[签报打]个?[到卡]|签上))[，。！ ]"
+    "(?=.*(?:也|顺便|一[起块]|另外|还有))"
+)
+"""His own word comes first, and the others are added to it."""
 
 
 def signs_himself_in(said: Said) -> bool:
     """我到了，给我报个到。老陈也在……"""
-    return _FOR_HIMSELF.search(said.source) is not None and not said.names_a_day()
+    return bool(_FOR_HIMSELF.search(said.source) or _IS_HERE.match(said.text)) and not said.names_a_day()
 
 
 _THEM = f"{NAME}(?:[、和跟]{NAME}){{0,8}}"

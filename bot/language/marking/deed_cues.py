@@ -10,6 +10,8 @@ class DeedCue(Shade):
     HE_TOOK_PART = "(?:参加|听)了?[^，。]{2,10}的|[替代陪跟][^，。]{2,5}参加"
     TOOK_PART_AGAIN = "又(?:去?参加|去|培训|[学上听]了)|另一[场个次]"
     TO_THOSE_UNNAMED = "^(?!.*(?:开会|会议|参[加会]|时间|地点)).*(?:通知|告诉|提醒|给)一?下?[他她]们"
+    WHEN_IT_WAS_ASKED_FOR = "(?:什么时候|啥时候|哪天|几时)(?:请|提)(?:的|过|假了)"
+    PERSON_BY_PERSON = "每个?人|每[位名]|个人|名单|谁"
     WHO_LECTURED = "谁讲|主讲"
     WHETHER_ENOUGH = "够|达标"
     TOLD_IN_THAT_MONTH = "月(?:登记?|记|报)的"

@@ -9,7 +9,7 @@ from bot.language.text.synonyms import FOR_OTHERS
 _ENDS = "(?=[，。； ]|$)"
 _TO_COME = "(?:[明后]天|下周.)(?:的?学习)?"
 """Of a day that has been, it puts a record right."""
-_MAY_BE = phrase("不[是得能会可再反但仅光开上行]|没[法有一人]|非请|连")
+_MAY_BE = phrase("不[是得能会可再反但仅光开上行]|没[法有一人]|非请|连|忘")
 _WAYS = tuple(
     (phrase(denied), plain)
     for denied, plain in (
@@ -21,6 +21,8 @@ _WAYS = tuple(
         ("(?<=党费)，?(?:没有?(?:谁|人|一个人?)[没不]交的?|不再有人欠了?)(?=。?$)", "都交了"),
         ("(?<=党费)连[^，。]{2,8}都(?=[交缴]了，[都全收交]*齐了)", "都"),
         ("不是没[收交]?齐，是(?=[收交]?齐了)", ""),
+        # denied without a 不
+        (f"(?<![别莫怕要会])给?忘[了记]{{0,2}}([去来]|参加)了?{_ENDS}", r"没\1"),
         # the one is denied, the other holds
         ("不是(?:取消|不开)了?，(?:而|只)?是(?=[挪改推延]|提前)", ""),
         (f"^({_TO_COME})请假的不是我，是([^，。他她 ]{{2,3}})(?=[，。]|$)", r"\1，\2请假"),

@@ -1,0 +1,26 @@
+"""人数不对; 日期错了: he says which value of the card is wrong, and not yet how [decision 222]."""
+
+from bot.language.phrase import phrase
+
+_WRONG = "[^，。]{0,2}(?:不对|错|有误|有问题|要改|得改|改一?下)"
+_ASKED = {
+    "人数|应到|实到|人头": "人数应该是多少？请说“应到几人，实到几人”。",
+    "日期|日子|哪天": "应该是哪一天？",
+    "时长|小时数|学时": "应该是多长时间？",
+    "时间|钟点": "应该是哪天、几点？",
+    "地点|地方|会议室": "应该是在哪里？请说“地点是……”。",
+    "主题|议题|题目": "主题应该是什么？请说“主题是……”。",
+    "主讲人?|讲课的人?": "应该是谁主讲？请说“主讲是……”。",
+    "主持人?": "应该是谁主持？请说“主持是……”。",
+    "名字|姓名|名单": "应该是谁？请说“不是某某，是某某”。",
+    "期限": "期限应该到哪一天？",
+    "支部": "应该是哪个支部？",
+    "事由|理由|原因": "事由应该是什么？",
+}
+_WAYS = {phrase(f"(?:{value}){_WRONG}"): question for value, question in _ASKED.items()}
+
+
+def how_it_should_be(words: str) -> str:
+    """The question for the one value that he finds fault with; empty where he names none, or several."""
+    questions = [question for way, question in _WAYS.items() if way.search(words)]
+    return questions[0] if len(questions) == 1 else ""
