@@ -145,6 +145,8 @@ def cancel(message: Message, work: Work) -> Reply | Proposal | Question:
 
 def _manner(message: Message, work: Work, branch: str) -> Manner | None:
     """How it was found: as it is said, else by the inspection under way."""
+    if "manner" in message.slots:
+        return Manner(message.slots["manner"])
     named = (manner for manner, words in MANNER_NAMES.items() if message.particulars.names(words))
     spoken = next((manner for manner in named if manner is not Manner.QUARTERLY_INSPECTION), None)
     within = work.inspections.covering(branch, message.sender.account, message.today)

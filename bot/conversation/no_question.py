@@ -3,9 +3,11 @@
 from bot.conversation import waiting
 from bot.conversation.hearing import MustWrite
 from bot.conversation.router import Message
+from bot.language.cards.choice_and_more import may_point, pointed_at
 from bot.language.cards.choosing import by_its_place, offered
 from bot.language.intents import Intent
 from bot.language.marking import mood
+from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
@@ -31,6 +33,8 @@ def is_of_what_waits(message: Message, before: str, work: Work, *, may_write: bo
         MustWrite: it is, and nothing may be written here.
     """
     chosen = message.intent is Intent.EXPORT and is_offered(message, waiting.current(message, work))
+    if not chosen and may_point(message.text) and (question := waiting.current(message, work)):
+        chosen = not question.shown and pointed_at(clean(message.text), waiting.waits(question)) is not None
     is_of_it = chosen or (bool(before) and not mood.asks(message.text) and message.intent in _MAY_BE_A_PIECE)
     if is_of_it and not may_write:
         raise MustWrite

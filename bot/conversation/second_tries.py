@@ -5,7 +5,9 @@ from bot.conversation import (
     asked_politely,
     called_off,
     card_untouched,
+    choice_and_more,
     in_a_few_words,
+    its_manner,
     matter_in_hand,
     not_done_yet,
     offer_taken,
@@ -36,6 +38,8 @@ def second_tries(
 ) -> list[SecondTry]:
     return [
         *called_off.the_record(message, work),
+        *choice_and_more.second_try(message, waits, goes_on, work),
+        *its_manner.second_try(message, waits, work),
         *not_done_yet.second_try(message, waits, work),
         *remark_or_objection.second_tries(on_trial(message, waits, goes_on, work)),
         *(asked_politely.as_an_order(message, goes_on) if waits is None else ()),

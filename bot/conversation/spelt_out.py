@@ -16,7 +16,7 @@ from bot.conversation.while_asked import is_a_fresh_question
 from bot.domain import permissions
 from bot.domain.activity import Event, State
 from bot.domain.case import Stage
-from bot.language.cards import field_and_value
+from bot.language.cards import field_and_value, to_what_goes_out
 from bot.language.cards.few_words import only_its_length
 from bot.language.cards.no_answer_yet import MAY_BE_ROUNDABOUT, bare_answer, is_the_reason
 from bot.language.context import (
@@ -40,6 +40,7 @@ from bot.language.marking.branches import OWN
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said
 from bot.language.rulebook.question import may_be_for_what_waits
+from bot.language.slots.nudging import WORDS
 from bot.language.text.normalise import clean
 from bot.store.work import Work
 
@@ -54,6 +55,7 @@ _ONLY_ITS_BEGINNING = "预告只记开始时间，不记几点结束，这句话
 def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
     for way in (
         _as_a_yes,
+        _to_what_goes_out,
         _for_no_rule,
         _as_an_answer,
         _of_who_has_it,
@@ -89,6 +91,20 @@ def _shown_last(heard: Heard, work: Work) -> str:
 
 def _as_a_yes(heard: Heard, listener: Listener, work: Work) -> Heard:
     return _as_if_said(yes_by_name.in_a_word(heard, listener, work), heard, listener)
+
+
+def _to_what_goes_out(heard: Heard, listener: Listener, work: Work) -> Heard:
+    incoming, by = heard.incoming, heard.speaker
+    if by is None or incoming.tap or incoming.quoted or not to_what_goes_out.MAY_BE_SO.match(heard.text):
+        return heard
+    card = work.pending.get(str(incoming.address))
+    shown = yes_by_name.as_shown(card, work) if card is not None and card.expires_at > incoming.at else None
+    if shown is None or not shown.is_in_sight or len(shown.readings) != 1:
+        return heard
+    said = listener.reader(heard.roster).marked(heard.text, by, incoming.at)
+    speaks_of_one = bool(heard.roster.named_in(shown.readings[0].slots.get(WORDS, "")))
+    words = to_what_goes_out.in_plain_words(said, shown.readings[0], speaks_of_one=speaks_of_one)
+    return _as_if_said(words, heard, listener)
 
 
 def _for_no_rule(heard: Heard, _listener: Listener, work: Work) -> Heard:

@@ -1,5 +1,6 @@
-"""人数不对; 日期错了: he says which value of the card is wrong, and not yet how [decision 222]."""
+"""人数不对; 日期错了: he says which value of the card is wrong [decision 222]."""
 
+from bot.domain.rectification import MANNER_NAMES, Manner
 from bot.language.phrase import phrase
 
 _WRONG = "[^，。]{0,2}(?:不对|错|有误|有问题|要改|得改|改一?下)"
@@ -24,3 +25,15 @@ def how_it_should_be(words: str) -> str:
     """The question for the one value that he finds fault with; empty where he names none, or several."""
     questions = [question for way, question in _WAYS.items() if way.search(words)]
     return questions[0] if len(questions) == 1 else ""
+
+
+_MANNERS = {words.removesuffix("检查"): manner for manner, words in MANNER_NAMES.items()}
+_ITS_MANNER = phrase(
+    f"(?:不是..(?:检查)?，)?(?:(?:检查)?方式)?(?:是|改[成为]|算|：)?({'|'.join(_MANNERS)})(?:检查)?(?:发现)?的?。?"
+)
+
+
+def manner_meant(words: str) -> Manner | None:
+    """检查方式改成抽查"""
+    found = _ITS_MANNER.fullmatch(words)
+    return _MANNERS[found[1]] if found else None

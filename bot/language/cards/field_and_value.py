@@ -21,6 +21,7 @@ _WHAT = {
     for field, words in _FIELDS.items()
     if field != "主讲人"
 }
+_ONE_MORE = phrase("[加补添]")
 _LEADS_IN = phrase("漏了|忘了|哦|对了|还有|等等")
 _IS_NO_VALUE = phrase("^(?:[错对了改换去删不没啥的]|什么|[加补写填]上)")
 
@@ -36,5 +37,6 @@ def _one(said: Said, clause: str) -> str:
     for field, way in {"主讲人": _WHO, **_WHAT}.items():
         found = way.fullmatch(clause)
         if found and not _IS_NO_VALUE.match(value := said.marks.plain(found["value"])):
-            return f"{field}是{value}"
+            is_one_more = field == "主题" and _ONE_MORE.search(clause[: found.start("value")])
+            return f"再加一个议题：{value}" if is_one_more else f"{field}是{value}"
     return ""

@@ -1,6 +1,7 @@
 """下次换张明去; 书记3点半才散庭; 李娜那天还在外地: a name or a day in a remark changes no card [decision 209]."""
 
 from bot.language.intents import Intent, Waiting
+from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, NAME, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TURNS
@@ -25,10 +26,32 @@ _OF_A_COLLEAGUE = phrase(
 )
 
 
+_HAVE_A_DAY = _OF_WHAT_WAS | _OF_A_PLAN | {Intent.LOG_MEETING, Intent.ADD_FINDING, Intent.NOTIFY}
+_HOW_THE_DAY_IS = phrase(f"{DAY}{PART}?(?:[好真太挺可][忙冷热累]|辛苦你?)[了啊呀。！]*")
+_HIS_DAY = phrase(
+    f"(?P<who>我|{NAME})?(?:{DAY}|{PERIOD}|{PART}|{TIME})+我?[也还都要得]*(?:有个?庭|开庭|出差|[值加]班|休假)[啊呢。]*"
+)
+
+
+def _is_of_another_day(said: Said, card: Waiting) -> bool:
+    """今天好忙啊; 张明下周出差. Who was away on the day of a report, or is on that of a plan, belongs on its card."""
+    found, shown = _HIS_DAY.fullmatch(said.text), card.readings[0]
+    if found is None:
+        return _HOW_THE_DAY_IS.fullmatch(said.text) is not None
+    if shown.intent in (Intent.ADD_FINDING, Intent.NOTIFY):
+        return not said.known()
+    spans = [one for one in map(said.aside().span, (Tense.PAST, Tense.FUTURE)) if one]
+    return bool(spans) and not any(
+        one["from"] <= shown.slots.get("date", one["from"]) <= one["to"] for one in spans
+    )
+
+
 def is_only_a_remark(said: Said, waiting: Waiting) -> bool:
     kinds = {one.intent for one in waiting.readings}
     if len(said.words) > LONGEST or waiting.question or TURNS.search(said.source) or said.event():
         return False
+    if kinds <= _HAVE_A_DAY and _is_of_another_day(said, waiting):
+        return True
     if kinds <= _OF_A_PLAN:
         return any(one.fullmatch(said.text) for one in (_ONLY_THEN, _OF_SOMETHING_ELSE, _CANNOT_THEN))
     on_it = str([one.slots for one in waiting.readings])

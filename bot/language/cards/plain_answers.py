@@ -4,6 +4,7 @@ import re
 from unicodedata import normalize
 
 from bot.language.cards.choosing import chosen, wanted
+from bot.language.cards.no_no import keeps_it
 from bot.language.cards.settling import CHANGES
 from bot.language.intents import NONE_OF_THESE, Intent, Settles, Waiting
 from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, ITEM, LENGTH, NAME, NUMBER
@@ -94,6 +95,8 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
         return Settles.ASIDE  # a button of something else
     if not waiting.question and _AS_IT_IS.fullmatch(said.words):
         return Settles.CONFIRM
+    if not waiting.question and keeps_it(said, waiting):
+        return Settles.ASIDE
     if _ENDS_WITH_A_NO.search(said.words) or (how is Settles.ASIDE and _NOT_TO_BE_KEPT.search(said.words)):
         return Settles.CANCEL
     if _is_just_the_answer(said, waiting):

@@ -6,6 +6,7 @@ Weights go by the words that are there. The few words that deny, intend, oblige 
 import re
 from collections.abc import Mapping
 
+from bot.language.choice.came_to_nothing import came_to_nothing
 from bot.language.intents import Intent
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, TIME
 from bot.language.marking.said import Said
@@ -132,6 +133,8 @@ def is_unreal(said: Said, deed: Intent) -> bool:
     """Not where other words tell that it has been done all the same, or order something else."""
     if len(said.words) > LONGEST:
         return False
+    if came_to_nothing(said, deed):
+        return True
     if deed in REPORTS:
         return _has_not_been(said, deed) or (deed in _HAVE_NO_DAY_TO_CHECK and _is_still_to_come(said))
     if wants_nothing_done(said.words):

@@ -59,3 +59,18 @@ def topic_of_a_named_one(said: Said) -> OneMore | None:
         return OneMore(which, to_come["topic"].replace("一下", ""), was_held=False)
     dealt = _MORE.fullmatch(rest.removeprefix("另外"))
     return OneMore(which, f"{dealt['how'] or ''}{dealt['topic']}", was_held=True) if dealt else None
+
+
+_A_FURTHER_ONE = phrase("(?:还有一个|第[二三]个)议题是(?P<topic>[^，。；？]{2,30})。?")
+
+
+def topic_beside_a_card(said: Said) -> str:
+    """也学了…; 还要讨论…: one more for the meeting that is shown, whether it has been or is to come."""
+    words = said.words.removeprefix("另外").replace("同时讨论", "还要讨论")
+    found = (
+        _TO_BE_ADDED.fullmatch(words) or _TO_BE_DEALT_WITH.fullmatch(words) or _A_FURTHER_ONE.fullmatch(words)
+    )
+    is_one = (
+        not said.asks and not said.has(_OF_A_TIME) and not _IS_NO_TOPIC.search(words) and not said.known()
+    )
+    return (one_topic_more(said) or (found["topic"] if found else "")) if is_one else ""

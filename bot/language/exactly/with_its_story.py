@@ -27,6 +27,7 @@ _IS_OF_THE_ORDER = phrase(
 _STANDS_ALONE = phrase("[我你您]|[了过]$|谢")
 _SOMEBODY_ELSE = phrase("[他她]")
 _ASK_HIM = phrase("^问[他她]")
+_ASKS_BY_ITSELF = phrase("[没不吗么几啥哪咋谁否呢]|多[少久]|怎|如何")
 _HAVE_HIM = phrase("^(?:[让叫请][他她]|问[他她]|就说)")
 
 
@@ -58,9 +59,7 @@ def _story_and_wish(said: Said, usual: Understanding) -> tuple[str, str] | None:
         return None
     for mark in _marks_of(said, name):
         story = story.replace(f"{said.plain(mark)}同志", "您").replace(said.plain(mark), "您")
-    asks = "吗" * (
-        bool(found["asks"]) and said.source.rstrip("？。").endswith(f"{wanted}吗") and "没" not in wanted
-    )
+    asks = "吗" * (bool(found["asks"]) and not _ASKS_BY_ITSELF.search(wanted))
     return name, to_him(f"{story}，{_ASK_HIM.sub('问您', wanted)}{asks}")
 
 

@@ -21,6 +21,18 @@ LONGEST_PIECE = 2
 
 _HOLIDAY = phrase("[休歇请]年休?假|婚假|(?<!陪)产假")
 """With whomever it is spent."""
+_OWN_ERRANDS = (
+    (Reason.FAMILY, phrase("父母|亲戚|追悼|遗体|葬礼|扫墓")),
+    (Reason.ILLNESS, phrase("拆线|针灸|换药|拿药|推拿|拍片")),
+    (
+        Reason.OTHER,
+        phrase("[看验买收交]房|房[款贷产]|[修提年洗买]车|驾照|快递|面试|接人|接站|朋友|同学|旅游|护照|签证"),
+    ),
+)
+_AT_WORK = phrase("[院庭案]|当事人|[原被]告|领导|单位|专家|检查组|腾|评估|拍卖|标的")
+_AT_WORK_IN_A_HOSPITAL = phrase(
+    "^(?!.*我[^，。去到]{0,3}[病疼痛烧]).*医院[^，。]{0,6}(?:笔录|[调取]病历|证据|当事人|慰问)"
+)
 _CLAUSES = phrase("[，。；：！\n ]+")
 _NO_REASON = phrase(
     "请.{0,2}假|告假|不是[只光就]?请?|[那这]?一?天|都要|[是从到]|(?:来|去|到|参加|赶|学|出席|开|听)不(?:了|成|到|上)|学习|支部|开会|[A-Z，。；：！/ ]+"
@@ -33,6 +45,8 @@ def reason(said: Said) -> str | None:
     named = [why.value for why in _named(said)]
     if _HOLIDAY.search(said.words):
         return Reason.OTHER.value
+    if named == [Reason.ILLNESS.value] and _AT_WORK_IN_A_HOSPITAL.search(said.words):
+        return Reason.OFFICIAL_DUTY.value
     whole = shipped(TABLE).weighed(*of_reason(said))
     if named:
         first = Reason.FAMILY.value if Reason.FAMILY.value in named else max(named, key=whole.__getitem__)
@@ -41,7 +55,15 @@ def reason(said: Said) -> str | None:
         ((one, part) for part in (whole, *_by_clause(said)) for one in part if one != NOTHING),
         key=lambda found: found[1][found[0]],
     )
-    return why if likely[why] > max(MEANT, likely[NOTHING] + CLEARLY) else None
+    if likely[why] <= max(MEANT, likely[NOTHING] + CLEARLY):
+        return None
+    return _of_an_errand(said.words) if why == Reason.OFFICIAL_DUTY else why
+
+
+def _of_an_errand(words: str) -> str:
+    """To the weights, whoever goes somewhere is on duty; these errands are his own [decision 223]."""
+    fitting = (why for why, errand in _OWN_ERRANDS if errand.search(words) and not _AT_WORK.search(words))
+    return next(fitting, Reason.OFFICIAL_DUTY).value
 
 
 def _by_clause(said: Said) -> Iterator[dict[str, float]]:

@@ -1,6 +1,7 @@
 """他俩都来了; 高翔跟孙涛一样; 我也去了: what is said of people, with who and what the card shows of them."""
 
 import re
+from collections.abc import Iterable
 
 from bot.domain.activity import Reason
 from bot.language.context.by_the_card.facts import ABSENT, ON_LEAVE, TOOK_PART, OnTheCard
@@ -21,6 +22,15 @@ _THE_OTHER_WAY_ROUND = phrase(f"({NAME})[和跟、]?({NAME})[写记弄搞说]反
 _LIKEWISE = phrase(f"({NAME})([^，。{NAME[1:-1]}]{{2,6}})，({NAME})(?:也是|也一样|同上)")
 _FROM_AFAR = phrase(f"({ROW})(?:没到现场，|不在现场，)?是?{FROM_AFAR}")
 _ON_DUTY = phrase(f"({NAME})是?(?:去|外出){away.REASON}去?了?")
+_STRUCK, _AWAY = "[去删减划]掉", f"(?:{ON_LEAVE}|{ABSENT})"
+_OFF_THE_ROLL = phrase(f"(?:{_STRUCK}|不含|不包括)(?:{ROW})|把?(?:{ROW})(?:{_STRUCK}|除外)")
+_OFF_THE_LIST = phrase(
+    f"(?:{_AWAY}的)?{_STRUCK}(?:{ROW})(?:的{_AWAY})?|把?(?:{ROW})(?:从{_AWAY}(?:名单)?[里中]|的{_AWAY})?{_STRUCK}"
+)
+_COUNTS_AS_THERE = phrase(f"[加补算]上(?:{ROW})|把?(?:{ROW})也?(?:[加补算]上|算到|改成(?:出席|参加|到会))")
+_FEWER = phrase(f"[少差]了?(?P<many>{NUMBER})?[个位]人?，?(?P<who>{ROW})?")
+_NOBODY = phrase(f"没有?人({ON_LEAVE}|{ABSENT})|没有({ON_LEAVE}|{ABSENT})的")
+_IS_ANOTHER = phrase(f"({ON_LEAVE}|{ABSENT})的(?:那个是|应该是|其实是|改成).{{2,4}}")
 _ONE_MORE, _ONE_LESS = phrase("还有(我)"), phrase(f"去掉({ROW})")
 
 
@@ -31,6 +41,8 @@ def of_the_roll(said: Said, text: str, card: OnTheCard) -> str:
         return "，".join(f"{one}{ON_LEAVE if found['leave'] else '其实来了'}" for one in who)
     if (found := _LIKEWISE.fullmatch(text)) and not re.search("[批准]|同意", text):
         return said.marks.plain(f"{found[1]}{found[2]}，{found[3]}{found[2]}")
+    if words := _added_or_taken_away(said, text, card):
+        return words
     names = [one.name for one in said.known()]
     parts = [card.label_of(one) for one in names]
     if _LIKE_ANOTHER.fullmatch(text) and parts[1:] in ([ON_LEAVE], [ABSENT]):
@@ -38,9 +50,32 @@ def of_the_roll(said: Said, text: str, card: OnTheCard) -> str:
     if _THE_OTHER_WAY_ROUND.fullmatch(text) and set(parts) == {ON_LEAVE, ABSENT}:
         return f"{names[0]}{parts[1]}，{names[1]}{parts[0]}"
     if _FROM_AFAR.fullmatch(text) and set(names) <= set(card.away):
-        return "，".join(f"{one}其实来了" for one in names)
+        return _came(names)
     is_on_duty = _ON_DUTY.fullmatch(text) and parts == [ABSENT] and away.reason(text) is Reason.OFFICIAL_DUTY
     return f"{names[0]}因公请假" if is_on_duty else ""
+
+
+def _added_or_taken_away(said: Said, text: str, card: OnTheCard) -> str:
+    """去掉孙涛 is of the list that he is on: of those who came, or of those who did not."""
+    if (found := _NOBODY.fullmatch(said.marks.plain(text))) and len(
+        card.people.keys() & {ON_LEAVE, ABSENT}
+    ) == 2:
+        return _came(card.people[found[1] or found[2]])
+    if (found := _FEWER.fullmatch(text)) and not found["who"]:
+        return "" if card.away else f"缺席{said.marks.plain(found['many'] or '1')}人"
+    names = [one.name for one in said.known()]
+    are_away = {one in card.away for one in names}
+    if (found := _IS_ANOTHER.fullmatch(said.marks.plain(text))) and are_away == {False}:
+        old = card.people.get(found[1], ())
+        return f"{found[1]}的不是{old[0]}，是{names[0]}" if len(old) == len(names) == 1 else ""
+    if are_away == {True} and (_OFF_THE_LIST.fullmatch(text) or _COUNTS_AS_THERE.fullmatch(text)):
+        return _came(names)
+    is_less = are_away == {False} and (_FEWER.fullmatch(text) or _OFF_THE_ROLL.fullmatch(text))
+    return "，".join(f"{one}没来" for one in names) if is_less else ""
+
+
+def _came(names: Iterable[str]) -> str:
+    return "，".join(f"{one}其实来了" for one in names)
 
 
 def of_those_who_went(said: Said, text: str, card: OnTheCard) -> str:
@@ -54,6 +89,6 @@ def of_those_who_went(said: Said, text: str, card: OnTheCard) -> str:
     gone = {name for names, one in each if not one.did for name in names}
     more = [name for names, one in each if one.did for name in names]
     if not gone:
-        return "加上我" if more == [said.speaker.name] else ""
+        return "加上我" if more == [said.speaker.name] else f"{'、'.join(more)}也去了" * ("参加" in text)
     were = card.people[TOOK_PART]
     return only_these([*(one for one in were if one not in gone), *more]) if gone <= set(were) else ""
