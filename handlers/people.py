@@ -9,9 +9,10 @@ from bot.conversation.on_the_card import who_is_on_it
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import branch_of
 from bot.domain import permissions
-from bot.domain.people import OFFICE_NAMES, Office, Person, Status
+from bot.domain.people import OFFICE_NAMES, Office, Person, Role, Status
 from bot.language.exactly.no_such_branch import NO_SUCH_BRANCH
 from bot.language.exactly.of_himself import OWN_GROUP
+from bot.language.exactly.whose_post import HIS_POST, OF_THE_ORGAN
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.store.work import Work
@@ -20,6 +21,11 @@ routes = Router()
 
 MOST_BRANCHES = 40
 IN_PRIVATE = "名单已私信您。"
+_OF_THE_ORGAN = {
+    Role.ORGAN_SECRETARY: "机关党委书记",
+    Role.FULL_TIME_DEPUTY: "机关党委专职副书记",
+    Role.ORGAN_OFFICE: "机关党委办公室联系人",
+}
 
 
 @routes.on(Intent.WHOAMI, title="支部和小组有谁", reads=True, about="members", in_group=IN_PRIVATE)
@@ -91,6 +97,28 @@ def officers(message: Message, work: Work) -> Reply:
     ]
     lines = [f"{_post(one, office)}：{one.name}" for one, office in asked or held]
     return Reply("\n".join([f"{branch_of(message).name}：", *(lines or ["名册里还没有登记职务。"])]))
+
+
+@routes.on(Intent.WHOAMI, title="某人的职务", reads=True, about=HIS_POST, in_group=IN_PRIVATE)
+def his_post(message: Message, work: Work) -> Reply:
+    """Who holds a post is known to all; of anybody else nothing is told."""
+    del work
+    person = message.roster.person(message.slots["account"]) or message.sender
+    posts = [
+        f"{person.branch}{_post(person, one)}" for one in Office if one in person.offices_on(message.today)
+    ]
+    posts += [name for role, name in _OF_THE_ORGAN.items() if role in person.roles]
+    whom = wording.comrade(person)
+    return Reply(f"{whom}是{wording.listed(posts)}。" if posts else f"名册上没有记{whom}的党内职务。")
+
+
+@routes.on(Intent.WHOAMI, title="机关党委有谁", reads=True, about=OF_THE_ORGAN, in_group=IN_PRIVATE)
+def of_the_organ(message: Message, work: Work) -> Reply:
+    del work
+    here = [one for one in message.roster.people if not one.has_left(message.today)]
+    holders = {name: [one.name for one in here if role in one.roles] for role, name in _OF_THE_ORGAN.items()}
+    lines = [f"{name}：{wording.listed(names)}" for name, names in holders.items() if names]
+    return Reply("\n".join(lines) or "名册里还没有登记机关党委的同志。")
 
 
 @routes.on(Intent.WHOAMI, title="应到人数怎么来的", reads=True, about="expected", in_group=IN_PRIVATE)

@@ -71,7 +71,9 @@ def totals(message: Message, work: Work) -> Reply:
         ),
         _of_each(held, branches, event) if event and not named and message.says(Cue.OF_EACH) else "",
         _not_logged(held, branches, event) if event is not None and not named else "",
-        wording.services(served) if event is None or message.says(Cue.VOLUNTEERING) else "",
+        wording.services(served)
+        if (event is None and (served or first < last)) or message.says(Cue.VOLUNTEERING)
+        else "",
     )
     return Reply("\n".join(filter(None, lines)))
 

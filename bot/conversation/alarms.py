@@ -108,11 +108,14 @@ def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Wor
 
 
 def _needed_no_more(message: Message, alone: Understanding, said: Said, work: Work) -> list[str]:
-    """明天不用提醒了, of who has set one for that day."""
-    if [one.intent for one in alone.readings] != [Intent.MUTE] or not alarms.needs_none_that_day(said):
+    """明天不用提醒了, of who has set one for that day; 别提醒我交材料了, of who has one with these words."""
+    if [one.intent for one in alone.readings] != [Intent.MUTE]:
         return []
-    day = said.glance(Tense.FUTURE)
-    his = own_reminders.standing(work, message.sender)
+    day, his = said.glance(Tense.FUTURE), own_reminders.standing(work, message.sender)
+    if not alarms.needs_none_that_day(said):
+        return [
+            one.key for one in his if len(words := own_reminders.words_of(one)) > 1 and words in said.words
+        ]
     moments = {one.key: one.not_before.astimezone(message.at.tzinfo) for one in his}
     return [key for key, at in moments.items() if at.date() == day and alarms.may_be_at(said, at)]
 

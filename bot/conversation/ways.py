@@ -43,6 +43,7 @@ from bot.conversation.inspection_over import to_be_ended
 from bot.conversation.intended import as_an_intention
 from bot.conversation.just_confirmed import of_what_was_confirmed
 from bot.conversation.just_planned import with_its_invitation
+from bot.conversation.later_today import leave_of_today
 from bot.conversation.leave_again import (
     as_it_has_become,
     for_another_person,
@@ -210,6 +211,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     one_of_them.not_for_him_after_all,
     one_of_them.each_his_own_length,
     _however_read(one_of_them.not_made_up_after_all),
+    leave_of_today,
     there_or_not,
     _however_read(what_he_can_do),
     own_leave.of_the_month_to_come,

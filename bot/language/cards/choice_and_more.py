@@ -30,7 +30,7 @@ _IN_FULL = {
 }
 
 
-class Pointed(NamedTuple):
+class WithMoreWords(NamedTuple):
     """`heads`: how the chosen ones are called."""
 
     heads: list[str]
@@ -41,7 +41,7 @@ def may_point(text: str) -> bool:
     return _POINTS.match(text) is not None
 
 
-def pointed_at(words: str, question: Waiting) -> Pointed | None:
+def pointed_at(words: str, question: Waiting) -> WithMoreWords | None:
     """None where he says nothing but one choice, or may be turning it down."""
     found = _POINTS.fullmatch(words) or _BY_NAME.fullmatch(words)
     labels = [one.label for one in question.choices]
@@ -50,10 +50,11 @@ def pointed_at(words: str, question: Waiting) -> Pointed | None:
     deed = _THE_DEED.get(question.readings[0].intent, "(?!)")
     rest = re.sub(f"^都?(?:{deed})[了吧]*(?:[，。 ]|$)", "", found["rest"]).strip("。")
     meant = _meant(found, question, labels)
-    says_more = len(meant) > 1 or found["rest"] or found["each"] != words or words.startswith("最后")
-    if not meant or not says_more or _TURNS.search(rest):
+    is_one_button = re.fullmatch(_ONE, words) and not words.startswith("最后")
+    are_several_leaves = question.readings[0].intent is Intent.LEAVE and len(meant) > 1
+    if not meant or is_one_button or are_several_leaves or _TURNS.search(rest):
         return None
-    return Pointed([one.partition(" ")[0] for one in meant], rest)
+    return WithMoreWords([one.partition(" ")[0] for one in meant], rest)
 
 
 def _meant(found: re.Match[str], question: Waiting, labels: list[str]) -> list[str]:
@@ -70,7 +71,7 @@ def _meant(found: re.Match[str], question: Waiting, labels: list[str]) -> list[s
     return [] if None in places else each if ALL in meant else meant
 
 
-def in_full(pointed: Pointed, asked: Reading) -> str:
+def in_full(pointed: WithMoreWords, asked: Reading) -> str:
     """As it would have been said without our question; empty for a matter that has no such words."""
     them, verdict = (
         "、".join(pointed.heads),

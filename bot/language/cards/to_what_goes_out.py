@@ -4,7 +4,7 @@ from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.exactly.reminding import hour_of
 from bot.language.intents import Reading
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import ANY_MARK, DAY, NAME, PART, TIME
+from bot.language.marking.marks import ANY_MARK, DAY, NAME, NUMBER, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import SEND_AT, WORDS
@@ -18,9 +18,9 @@ _DO_REMIND = phrase(
 )
 _DO_NOT_REMIND = phrase(f"(?:那|算了，?)?(?:(?:不[用要必]|别)提醒我?了|取消提醒){_END}")
 _OF_SOMETHING_ELSE = phrase(f"(?:改成|是)提醒我(?P<note>[^，。]{{2,16}}?){_END}")
-_DO_TELL = phrase(f"{_AGREED}(?:麻烦你?|帮我|你|就)*(?:转给[他她]|跟[他她]说|转达|转一下){_END}")
+_DO_TELL = phrase(f"{_AGREED}(?:麻烦|帮我|你|就){{0,4}}(?:转给[他她]|跟[他她]说|转达|转一下){_END}")
 _ANOTHER_ONE = phrase(f"(?:(?:人|名字|[说打写])错了，(?:应该)?是|[换改]成|应该是)(?P<who>{NAME}){_END}")
-_ONE_THING_MORE = phrase(f"(?:再?加一句|还要|还得)[，： ]?(?P<note>[^，。]{{2,16}}?){_END}")
+_ONE_THING_MORE = phrase(f"(?:再?加(?:一|{NUMBER})句|还要|还得)[，： ]?(?P<note>[^，。]{{2,16}}?){_END}")
 _AT_THAT_TIME = phrase(f"{_AGREED}(?:{DAY}|{PART}|{TIME})+提醒我{_END}")
 _DO_SEND = phrase(f"{_AGREED}(?:马上|现在就?|立刻|帮我)发(?:一下|出去)?{_END}")
 _TO_OTHERS = phrase(

@@ -13,6 +13,7 @@ _IS_HERE = phrase("我?(?:已经?)?(?:到了|来了|签到)[啊哈]?[，。 ]")
 _SLIPPED = phrase(
     f"{ON_SECOND_THOUGHT}(?:刚才?)?(?P<what>[签点按搞弄批])错了(?:[，。 ]我?(?:(?:人还?|还)(?:没到|在[^，。]{{1,6}})|人?[没不]在[^，。]{{0,4}}|没去))?[。！]*"
 )
+_BY_MISTAKE = phrase("误签了|^签到不算(?=，)")
 _WAS_NOT_THERE = phrase(
     "我(?:其实|根本|压根|那天)?没有?(?:去|来|参加|到)(?:成|学习|开会)?[啊的]?(?:[，。 ]|$)"
 )
@@ -32,7 +33,7 @@ def is_here(said: Said) -> bool:
 
 def what_slipped(said: Said) -> str:
     """签, of 签错了，我还在法庭; empty where more is said."""
-    found = _SLIPPED.fullmatch(said.words)
+    found = _SLIPPED.fullmatch(_BY_MISTAKE.sub("签错了", said.words))
     return found["what"] if found else ""
 
 

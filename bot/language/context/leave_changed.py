@@ -11,6 +11,7 @@ from bot.language.marking import away
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART
 from bot.language.marking.mood import supposes
+from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
 from bot.language.marking.turns import CLAUSE
 from bot.language.phrase import phrase
@@ -29,9 +30,11 @@ _UNTIL = phrase(
 )
 _LASTS = phrase(f"(?:[请休住借待续直]|延[长常]?)[到至]{DAY}|连上")
 _BACK_LATER = phrase(f"(?:归期|返程|回程)[推延改]迟?[到至]({DAY})")
+_IS_THERE_AGAIN = phrase(f"^({DAY})就?(?:能|可以)(?:参加|到)")
+_ENDS_SOONER = phrase("提前(?:回|结束)|缩短")
 _MOVED = phrase(f"(?:[改挪移换调推]|延期|提前|变成)[整成到为至请]{{0,2}}({DAY})|[就只]请({DAY}){LENGTH}")
 _BY_SO_MUCH = phrase(
-    f"(?:(?P<less>少请)|(?P<more>多请|往后延|延长)|(?P<sooner>往前[提挪]|提前)|往后[推挪]|顺延|推迟)(?P<by>{LENGTH})(?:假也顺延)?[了吧啊]*$"
+    f"(?:(?P<less>少请)|(?P<more>多请|往后延|延长|^再?[加续延]|^再多)|(?P<sooner>往前[提挪]|提前)|往后[推挪]|顺延|推迟)(?P<by>{LENGTH})(?:假也顺延|假)?[了吧啊]*$"
 )
 _OF_THE_LEAVE = phrase("[假请]")
 _GOES_ALONG = phrase("假(?:也|跟着)?[改挪]过去")
@@ -54,6 +57,8 @@ def what_becomes(said: Said, was: Days) -> tuple[Becomes, Days] | None:
     """None where no clause says it, two say it differently, or something else is spoken of."""
     if len(said.words) > LONGEST or said.has(_IS_OF_MORE) or said.in_its_mood().asks or supposes(said.words):
         return None
+    if shorter := _without_an_end(said, was):
+        return Becomes.OTHER_DAYS, shorter
     clauses = CLAUSE.findall(said.text)
     meant = [one for one in clauses if not _IS_DENIED.search(one)]
     days = {found for one in meant if (found := _other_days(said, one, was))}
@@ -74,6 +79,20 @@ def what_becomes(said: Said, was: Days) -> tuple[Becomes, Days] | None:
     return (Becomes.ONE_MORE, (day, day)) if day and is_one_more else None
 
 
+_AN_END_OF_IT = phrase(
+    "(?P<end>前|第(?=一)|最?后)(?P<many>[一两三四五1-5])天的?假?(?:取消|不请|不要|撤掉)[了吧。]*"
+)
+
+
+def _without_an_end(said: Said, was: Days) -> Days | None:
+    """最后一天的假不请了"""
+    found, (start, end) = _AN_END_OF_IT.fullmatch(said.words), was
+    by = timedelta(days=small(found["many"])) if found else None
+    if found is None or by is None or start + by > end:
+        return None
+    return (start, end - by) if found["end"].endswith("后") else (start + by, end)
+
+
 def _other_days(said: Said, clause: str, was: Days) -> tuple[date | None, date | None] | None:
     """Of a stretch 改到25号 is its end; of one day, the day."""
     start, end = was
@@ -85,6 +104,9 @@ def _other_days(said: Said, clause: str, was: Days) -> tuple[date | None, date |
         return (first, last) if (overlaps and "从" in clause) or said.has(_SAYS_THEY_ARE_OTHERS) else None
     if (found := _FROM_THEN.search(clause)) and start < end:
         return _day(said, found[1] or found[2], in_its_month), end
+    found = _IS_THERE_AGAIN.search(clause) if said.has(_ENDS_SOONER) else None
+    if found and start < (day := _day(said, found[1], start) or start) <= end:
+        return start, day - timedelta(days=1)
     if (found := _BACK_LATER.search(clause)) and start < end:
         return start, _day(said, found[1], start)
     if (found := _UNTIL.search(clause)) and (start < end or _LASTS.search(clause)):

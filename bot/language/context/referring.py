@@ -35,7 +35,8 @@ def may_point_back(text: str) -> bool:
 def can_come_after_all(said: Said) -> bool:
     """航班取消了，我还是来学习: who had asked for leave needs it no more."""
     can_come = _CAN_COME.search(said.words) is not None or away.keeps_him_no_more(said.text)
-    return len(said.words) <= LONG and not said.puts_a_question and can_come
+    is_sure = not said.puts_a_question and not _IF_HE_CAN.search(said.words)
+    return len(said.words) <= LONG and is_sure and can_come
 
 
 def takes_part(said: Said) -> bool:
@@ -61,6 +62,7 @@ def of_leave(text: str) -> bool:
 
 _IS_THERE = phrase("我(?:还是|又|已经|都)?(?:去|来|到)了")
 LONG = 40
+_IF_HE_CAN = phrase("能(?:赶[上回]来?|来)就(?:来|去|参加)")
 _CAN_COME = phrase(
     "(?<!才)(?:又|还是|照常|正常|照样|准时|可以|能|还)(?:能|可以|会|要|得)?(?:来|去|到|参加|学习|赶[上回])(?![不年岁趟])|不(?:用|需要|必)?(?:再)?请假?了|赶得[上及到]|(?:庭|差|会)取消了[， ]*我(?:过|赶)?来|假(?:就)?(?:不用|不要|不请|免|作废)"
 )

@@ -14,6 +14,7 @@ from bot.language.exactly import (
     of_the_registers,
     plain_questions,
     whether_entered,
+    whose_post,
 )
 from bot.language.exactly.gists import GIST
 from bot.language.exactly.its_point import ItsPoint, anybody, by_gist
@@ -51,6 +52,7 @@ _POINTS = (
     *of_the_registers.POINTS,
     *plain_questions.POINTS,
     *whether_entered.POINTS,
+    *whose_post.POINTS,
     ItsPoint(phrase(_WHO_MAY_LECTURE), anybody, by_gist(Intent.QUERY_RULE, "who_may_lecture")),
     ItsPoint(
         phrase(
@@ -170,11 +172,6 @@ _POINTS = (
         lambda said: reading(
             Intent.QUERY_GAP, branch=said.speaker.branch, star=_STARS[said.words.rstrip("吗么不？")[-2]]
         ),
-    ),
-    ItsPoint(
-        phrase("我(?![们组])[^，。]{0,6}(?:参学|到会|出勤)率"),
-        lambda speaker: not speaker.offices,
-        lambda said: reading(Intent.QUERY_OWN, what="all", period=said.aside().span(Tense.PAST)),
     ),
     ItsPoint(
         phrase(
@@ -335,11 +332,6 @@ _POINTS = (
         lambda _said: reading(Intent.OTHER, kind="thanks"),
     ),
     ItsPoint(phrase("先锋创绩是[啥什].*我"), anybody, by_gist(Intent.QUERY_OWN, "own_pledge")),
-    ItsPoint(
-        phrase("(?:任务|该[做办干]的)[^，。]{0,4}都(?:齐|完成|[做办干]完)"),
-        lambda speaker: not speaker.offices and not speaker.roles,
-        lambda _said: reading(Intent.QUERY_TODO),
-    ),
     ItsPoint(
         phrase("学时[^，。]{0,2}(?:够|达标|满)了.*(?:还[用要得]|可以不|能不能不)(?:去|参加|来|学)"),
         anybody,

@@ -23,7 +23,7 @@ _ASKS = phrase(
 )
 _SUBJECT = phrase(
     f"{EVENT}|假|补学|签到|党费|志愿|学时|组长|书记|党龄|整改|逾期|没检查|缺席|迟到|谈[心话]|[么啥些]会|多少(?:人|党员)|申报|延期|验收"
-    f"|几分|多少分|分最高|几个党员|入党|检查|得分|谈过[心话]|党员总|要我批|待办|党?小组|{ITEM}|三会一课"
+    f"|几分|多少分|分最高|几个党员|入党|检查|得分|谈过[心话]|党员总|要我批|待办|党?小组|{ITEM}|三会一课|谁[没不][来到]|承诺|创绩|自学"
 )
 _LEANS_ON_THE_FIRST = phrase(
     "^(?:那|这[个条次]|[他她它]|都|各|分别|其中|里面|是|还是|或者|有没有我|要不)|不是|的话"
@@ -31,14 +31,37 @@ _LEANS_ON_THE_FIRST = phrase(
 _OF_SOMEBODY = phrase(f"{NAME}|{BRANCH}")
 _OF_OTHERS = phrase("[我咱]|[哪几]家")
 _OF_A_SESSION = phrase(f"{DAY}|{EVENT}")
-_TELLS_APART = ("what", "duty", "event", "state", "topic", "kind", "item", "indicator", "name", "names")
+_OPENS = phrase("^(?:对了|那个|请问|问一下)[，： ]")
+_HIS = "学时|志愿服务|补学|党费|谈心谈话|承诺"
+_OF_TWO_SUBJECTS = phrase(
+    f"^(?P<who>我?)的?(?P<one>{_HIS})[和跟、](?P<other>{_HIS})都?(?P<asked>(?:够|达标|完成)了[吗没]|有(?:什么|啥)要求)[？。]?$"
+)
+_TELLS_APART = (
+    "period",
+    "what",
+    "duty",
+    "event",
+    "state",
+    "topic",
+    "kind",
+    "item",
+    "indicator",
+    "name",
+    "names",
+)
 
 
 def each_question(said: Said, whole: Understanding, read: Callable[[str], Understanding]) -> Understanding:
     """As the `whole` was read, unless that leaves one of them out."""
-    if whole.parts or len(whole.readings) != 1 or not _is_a_question(whole):
+    are_of_meetings = {one.intent for one in whole.readings} == {
+        Intent.QUERY_CALENDAR
+    }  # each has its own day
+    if whole.parts or (len(whole.readings) != 1 and not are_of_meetings) or not _is_a_question(whole):
         return whole
-    each = (_answered(said, clauses, read) for clauses in _ways_to_cut(said.text))
+    text = _OF_TWO_SUBJECTS.sub(
+        r"\g<who>\g<one>\g<asked>，\g<who>\g<other>\g<asked>", _OPENS.sub("", said.text)
+    )
+    each = (_answered(said, clauses, read) for clauses in _ways_to_cut(text))
     return next(filter(None, each), whole)
 
 

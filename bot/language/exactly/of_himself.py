@@ -50,4 +50,14 @@ POINTS = (
         lambda speaker: not speaker.offices and not speaker.roles,
         by_gist(Intent.QUERY_OWN, "own_points"),
     ),
+    ItsPoint(
+        phrase("我(?![们组])[^，。]{0,6}(?:参学|到会|出勤)率"),
+        lambda speaker: not speaker.offices,
+        lambda said: reading(Intent.QUERY_OWN, what="all", period=said.aside().span(Tense.PAST)),
+    ),
+    ItsPoint(
+        phrase("(?:任务|该[做办干]的)[^，。]{0,4}都(?:齐|完成|[做办干]完)"),
+        lambda speaker: not speaker.offices and not speaker.roles,
+        lambda _said: reading(Intent.QUERY_TODO),
+    ),
 )

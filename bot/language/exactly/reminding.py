@@ -6,7 +6,7 @@ from datetime import date, timedelta
 
 from bot.language.intents import Slots
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -22,12 +22,14 @@ _HOURS = {
     "晚|夜": "19:00",
 }
 """For a part of the day."""
-_WHEN = f"(?:以后|每天?|个月|周(?:{NUMBER}|[一二三四五六日])|{DAY}|{PERIOD}|{PART}|{TIME}|[过等]{LENGTH}[之以]?后?(?=(?:再|记得)?[提叫喊])|{LENGTH}[之以]?[后前]|{NUMBER}?[上下]班[之以]?[前后时]?|的时候|这个?(?:点|时[候间])|左右|那天|到时候?|[的在 ])"
+_WHEN = f"(?:以后|每天?|个月|周(?:{NUMBER}|[一二三四五六日])|{DAY}(?:[早晚](?![点一]))?|{PERIOD}|{PART}|{TIME}|[过等]{LENGTH}[之以]?后?(?=(?:再|记得)?[提叫喊])|{LENGTH}[之以]?[后前]|{NUMBER}?[上下]班[之以]?[前后时]?|的时候|这个?(?:点|时[候间])|左右|那天|到时候?|[的在 ])"
 _ASKING = phrase(
     f"(?:麻烦|请于?|劳驾|帮忙|你|您|记得|能不能|可以|能|再|也|都|{_WHEN})*{REMIND_ME}(?:(?:{NUMBER}|一)?[下声遍](?!班)|(?<=再提醒我){NUMBER}次(?!性))?{_WHEN}*"
 )
+_OF_THE_DAY = f"(?:{PART}|[早晚]|{NUMBER}?一?上班)"
 _ONE_TIME_AND_ANOTHER = phrase(
-    f"^(?:{DAY}(?:{PART})?{REMIND_ME}(?={DAY}{TIME}[^，。]{{2}})|(?:{DAY})?{PART}{REMIND_ME}(?={TIME}[开上有]))"
+    f"^(?:(?:{DAY}{_OF_THE_DAY}?|{PART}){TIME}?{REMIND_ME}(?={DAY}[早晚]?{TIME}?(?:{EVENT}|[^，。{TIME[1:-1]}{PART[1:-1]}]{{2}}))"
+    f"|{DAY}?{_OF_THE_DAY}{REMIND_ME}(?={TIME}[开上有去]))"
 )
 """周一提醒我周二三点开会: the second is that of the matter."""
 _BESIDE = phrase(
@@ -53,7 +55,9 @@ def own_reminder(said: Said) -> Slots:
     is_on_another_day = (
         _day(when) is not None and len(re.findall(DAY, said.text)) > 1 and said.has(_ONE_TIME_AND_ANOTHER)
     )
-    day, hour = _day(when) or _day(said), hour_of(when) or (None if is_on_another_day else hour_of(said))
+    is_tonight = said.has(_ONE_TIME_AND_ANOTHER) and when.first(DAY) is None and hour_of(when) is not None
+    day = _day(when) or (None if is_tonight else _day(said))
+    hour = hour_of(when) or (None if is_on_another_day else hour_of(said))
     later = _IN.search(when.text)
     length = said.marks.value(later[1] or later[2]) if later is not None else None
     if length is not None and not length.days and length.minutes:
@@ -78,7 +82,7 @@ def own_reminder(said: Said) -> Slots:
 def _before_another_time(said: Said) -> re.Match[str] | None:
     """Not 下午提醒我两点开会, where the usual hour of the afternoon is too late."""
     found, then = _ONE_TIME_AND_ANOTHER.match(said.text), said.time()
-    if found is None or then is None or len(re.findall(DAY, said.text)) > 1:
+    if found is None or then is None or re.match(DAY, said.text[found.end() :]):
         return found
     return found if (hour_of(said.part(found[0])) or "") < then.at else None
 

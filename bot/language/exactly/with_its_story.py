@@ -8,7 +8,7 @@ from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import WORDS
 
-MAY_HAVE_ONE = phrase("[说讲].?[声下]|告诉|转告|问[问一下]|约")
+MAY_HAVE_ONE = phrase("[说讲].?[声下]|告诉|转告|问[问一下]|约|^[跟叫喊]")
 LONGEST, A_FEW_WORDS, A_STORY = 90, 12, 5
 _HIM = f"(?P<him>{NAME}|[他她](?![们俩]))(?:同志)?"
 _ONCE = f"(?:{NUMBER}|一)?[声下](?![午周个])"
@@ -21,10 +21,14 @@ _AN_APPOINTMENT = phrase(
     f"{_PLEASE}*[帮替]我约(?:{_ONCE})?{_HIM}(?P<when>[^：，。]{{2,20}})。?"
     f"|我想[约找](?P<whom>{NAME})(?:同志)?(?P<why>[^：。]{{2,24}})[，。 ]{_PLEASE}*[帮替]我约(?:{_ONCE})?(?P<then>[^：，。]{{0,12}})。?"
 )
+_BIDS = phrase(
+    f"(?:告诉{NAME}|跟{NAME}说(?:{_ONCE})?)，?(?P<words>(?:赶紧|记得|别忘了|抓紧|快点?)[^，。我]{{2,10}})。?"
+    f"|[叫喊]{NAME}(?P<to_do>(?:等我|过?来){_ONCE})。?"
+)
 _IS_OF_THE_ORDER = phrase(
     "(?:^|[，。 ])(?:你|漏了|补一句|还有|对了|另外|刚才|确认|[嗯好行][的吧]?[，。 ])|[帮给替]我|提醒我|不好意思|不方便|请.?假|别[说提]"
 )
-_STANDS_ALONE = phrase("[我你您]|[了过]$|谢")
+_STANDS_ALONE = phrase("[我你您]|[了过]$|谢|^(?:一?[声下]|[呗吧啊哈呀嘛好不行吗]){1,4}$(?<!行不行)")
 _SOMEBODY_ELSE = phrase("[他她]")
 _ASK_HIM = phrase("^问[他她]")
 _ASKS_BY_ITSELF = phrase("[没不吗么几啥哪咋谁否呢]|多[少久]|怎|如何")
@@ -35,7 +39,7 @@ def with_its_story(said: Said, usual: Understanding) -> Understanding:
     """As `usual` where the words behind the request are long enough to be understood, or the story is a matter of its own."""
     if len(said.words) > LONGEST or usual.readings[1:] or usual.parts:
         return usual
-    found = _an_appointment(said) or _story_and_wish(said, usual)
+    found = _an_appointment(said) or _a_bidding(said, usual) or _story_and_wish(said, usual)
     if found is None:
         return usual
     name, words = found
@@ -61,6 +65,19 @@ def _story_and_wish(said: Said, usual: Understanding) -> tuple[str, str] | None:
         story = story.replace(f"{said.plain(mark)}同志", "您").replace(said.plain(mark), "您")
     asks = "吗" * (bool(found["asks"]) and not _ASKS_BY_ITSELF.search(wanted))
     return name, to_him(f"{story}，{_ASK_HIM.sub('问您', wanted)}{asks}")
+
+
+def _a_bidding(said: Said, usual: Understanding) -> tuple[str, str] | None:
+    """跟李娜说赶紧签到 signs nobody in. Those who hold an office have our reminders for that."""
+    found = _BIDS.fullmatch(said.text)
+    is_his_own = usual.readings[0].intent in (Intent.CHECK_IN, Intent.LEAVE, Intent.MAKE_UP)
+    may_be = is_his_own or not (
+        said.speaker.offices or said.speaker.roles or WORDS in usual.readings[0].slots
+    )
+    name = _one_colleague(said, said.text) if found and may_be else None
+    if found is None or name is None:
+        return None
+    return name, said.plain(found["words"]) if found["words"] else f"请您{said.plain(found['to_do'])}"
 
 
 def _an_appointment(said: Said) -> tuple[str, str] | None:

@@ -12,6 +12,7 @@ class DeedCue(Shade):
     TO_THOSE_UNNAMED = "^(?!.*(?:开会|会议|参[加会]|时间|地点)).*(?:通知|告诉|提醒|给)一?下?[他她]们"
     WHEN_IT_WAS_ASKED_FOR = "(?:什么时候|啥时候|哪天|几时)(?:请|提)(?:的|过|假了)"
     PERSON_BY_PERSON = "每个?人|每[位名]|个人|名单|谁"
+    LATER_TODAY = "^[^。]{0,4}(?:下午|待会|一会|等会|等下|现在)|庭还没[开结]"
     WHO_LECTURED = "谁讲|主讲"
     WHETHER_ENOUGH = "够|达标"
     TOLD_IN_THAT_MONTH = "月(?:登记?|记|报)的"

@@ -9,6 +9,7 @@ from bot.language.plain_forms.after_another import (
     with_the_same_session,
     without_what_kept_him,
 )
+from bot.language.plain_forms.beside_the_point import with_who_is_excepted, without_other_days
 from bot.language.plain_forms.but_for import day_after_day
 from bot.language.plain_forms.day_first import with_its_day_first, with_the_day_behind_it
 from bot.language.plain_forms.hours import with_its_half_of_the_day, with_whole_times
@@ -39,6 +40,8 @@ _HAS_WORDS_TO_KEEP = phrase(
 """A notice, a reminder or a word for a colleague goes out as it was said."""
 _OF_A_BRANCHS_LIFE = (
     with_its_title_quoted,
+    without_other_days,
+    with_who_is_excepted,
     with_whole_times,
     with_one_length,
     with_its_day_first,

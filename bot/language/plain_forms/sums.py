@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable
 
-from bot.language.marking.marks import DAY, LENGTH, NUMBER, PERIOD, TIME, MarkKind
+from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART, PERIOD, TIME, MarkKind
 from bot.language.marking.said import Said
 from bot.language.marking.times import Length
 from bot.language.phrase import phrase
@@ -78,6 +78,43 @@ def _of_a_study_alone(said: Said, text: str) -> str:
     return text[: off.start()].replace(lengths[0], _as_length(said, whole - less))
 
 
+_A_PART_OF_IT = phrase(
+    f"(?<={LENGTH})，(?:其中|不含|不算|比计划)[^，。没不{LENGTH[1:-1]}]{{0,6}}{LENGTH}(?=。?$)"
+)
+_A_BREAK = phrase(f"，(?:{PART}|中[间途])?(?:休息|歇)了?({LENGTH})(?=。?$)")
+
+
+def _without_its_parts(said: Said, text: str) -> str:
+    """其中路上1小时 is not how long it was; from hours that are told by the clock a break is taken off."""
+    pause, hours = _A_BREAK.search(text), said.time()
+    whole = (hours.minutes or 0) if hours is not None and len(re.findall(LENGTH, text)) == 1 else 0
+    if pause and whole > (less := minutes_of(said, pause[1])):
+        rest = f"中间休息了{pause[1]}" if "学" in said.words else f"一共{_as_length(said, whole - less)}"
+        return f"{text[: pause.start()]}，{rest}"
+    return _A_PART_OF_IT.sub("", text) if len(re.findall(LENGTH, text)) == 2 else text
+
+
+_TWO_GOES = phrase(
+    f"(?P<first>{LENGTH})，{PART}(?P<what>[^，。{LENGTH[1:-1]}]{{0,5}})(?P<second>{LENGTH})(?=，[^，。]{{2,8}}$|。?$)"
+)
+_ONCE_MORE = phrase("[又再也]?自?学了?")
+
+
+def _in_two_goes(said: Said, text: str) -> str:
+    """早上自学1小时，晚上又学了1小时: two studies that look alike would be taken for one."""
+    found = _TWO_GOES.search(text)
+    if (
+        found is None
+        or len(re.findall(LENGTH, text)) != 2
+        or not re.search(f"{PART}自学", text[: found.start()])
+    ):
+        return text
+    first, second = minutes_of(said, found["first"]), minutes_of(said, found["second"])
+    if not _ONCE_MORE.fullmatch(found["what"]) or first != second or not 0 < first + second <= A_DAYS_STUDY:
+        return text
+    return text.replace(found[0], _as_length(said, first + second))
+
+
 def with_one_length(said: Said) -> Said:
     if not said.marks.has(MarkKind.LENGTH) or not _IS_SO_LONG.search(said.words):
         return said
@@ -88,6 +125,7 @@ def with_one_length(said: Said) -> Said:
         if (found := words.search(text)) and (minutes := _minutes(said, found, way)):
             text = text.replace(found[0], _as_length(said, minutes))
     text = _of_a_study_alone(said, text) if "学" in said.words else text
+    text = _in_two_goes(said, _without_its_parts(said, text))
     return said if text == said.text else said.part(text)
 
 

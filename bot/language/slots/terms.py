@@ -175,18 +175,18 @@ def _before_a_holiday(said: Said) -> Values:
     return {"due_on": before} if before is not None else {}
 
 
-_OF_THE_FAULT = phrase("(?:缺|断|少|差|[晚迟欠][交缴]?|漏|空|[超逾]期?|拖|同)了?$")
+_OF_THE_FAULT = phrase("(?:缺|断|少|差|[晚迟欠][交缴]?|漏|空|[超逾]期?|拖|同|不[满足到]|[只仅]有|有)了?$")
 """缺一周, 断了三个月: how long something was missing is no time to put it right."""
 
 
-_NOT_WITHIN = phrase("(?:未能?|没[有能]?)(?:按(?:规定|要求))?(?:[在于](?:会后)?)?$")
+_NOT_WITHIN = phrase("(?:未能?|没[有能]?)(?:按(?:规定|要求))?(?:[在于](?:会后)?|提前)?$")
 """未在3天内上传"""
 
 
 def _is_what_went_wrong(term: re.Match[str]) -> bool:
     """三个月内未交: nobody is given time not to do something."""
     is_denied = term.string.startswith(("未", "没", "都没", "都未", "无"), term.end())
-    return (term[0].endswith("内") and is_denied) or _NOT_WITHIN.search(
+    return (term[0].endswith(("内", "前")) and is_denied) or _NOT_WITHIN.search(
         term.string, 0, term.start()
     ) is not None
 
@@ -199,6 +199,10 @@ def _is_of_the_fault(length: re.Match[str]) -> bool:
         or _NOT_WITHIN.search(before)
         or re.match("[之以]?内?[多都也]{0,2}[没未]", behind)
     )
+
+
+_NOT_OF_THE_FAULT = phrase(f"{DAY}(?!的|前?[没未])")
+"""15号的记录没签字, 25号前没交"""
 
 
 def any_term(said: Said) -> Values:
@@ -215,7 +219,7 @@ def any_term(said: Said) -> Values:
         return {"days": days}
     last = [
         said.marks.value(mark).on(said.today, Tense.FUTURE, said.calendar)
-        for mark in re.findall(DAY, said.text)
+        for mark in _NOT_OF_THE_FAULT.findall(said.text)
     ][-1:]
     soon = [day for day in last if day is not None and 0 < (day - said.today).days < _SOON]
     return {"due_on": soon[0]} if soon else {}

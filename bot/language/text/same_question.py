@@ -11,6 +11,7 @@ from bot.domain.people import Person
 from bot.domain.permissions import may_rank
 from bot.language.phrase import phrase
 from bot.language.text.askers import a_member, an_inspector, an_officer, anybody, of_the_organ
+from bot.language.text.everyday_questions import EVERYDAY
 from bot.language.text.in_any_order import by_its_words
 
 LONGEST = 24
@@ -360,6 +361,7 @@ _QUESTIONS = (
     _same(anybody, "(?:迟到|晚到)了?算不?算?缺[席勤]吗?", "迟到算不算到会"),
     _same(a_member, "(?:学习)?笔记(?:交给(?:谁|哪个)|交到哪[儿里]?|什么时候交)", "心得交给谁"),
     _same(anybody, "(?P<when>明天|[这本下]周五?)的?(?:学习)?谁来?主持", r"\g<when>谁领学"),
+    *(_same(*one) for one in EVERYDAY),
 )
 _ANY = phrase("|".join(re.sub(r"\(\?P<\w+>", "(?:", one.words.pattern) for one in _QUESTIONS))
 

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from bot.domain.activity import Reason
 from bot.language.marking import away
+from bot.language.marking.marks import NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.weighed.weighing import pieces, shipped, shown
@@ -33,6 +34,7 @@ _AT_WORK = phrase("[院庭案]|当事人|[原被]告|领导|单位|专家|检查
 _AT_WORK_IN_A_HOSPITAL = phrase(
     "^(?!.*我[^，。去到]{0,3}[病疼痛烧]).*医院[^，。]{0,6}(?:笔录|[调取]病历|证据|当事人|慰问)"
 )
+_IN_A_WHILE = phrase(f"^(?:[待等一]|{NUMBER})会儿?的?")
 _CLAUSES = phrase("[，。；：！\n ]+")
 _NO_REASON = phrase(
     "请.{0,2}假|告假|不是[只光就]?请?|[那这]?一?天|都要|[是从到]|(?:来|去|到|参加|赶|学|出席|开|听)不(?:了|成|到|上)|学习|支部|开会|[A-Z，。；：！/ ]+"
@@ -42,6 +44,7 @@ _NO_REASON = phrase(
 
 def reason(said: Said) -> str | None:
     """The code of the reason; None where none is said. Another's illness is of the family; a child in a case is not."""
+    said = said.part(_IN_A_WHILE.sub("", said.text)) if "会" in said.text else said
     named = [why.value for why in _named(said)]
     if _HOLIDAY.search(said.words):
         return Reason.OTHER.value
