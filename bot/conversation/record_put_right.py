@@ -17,6 +17,7 @@ from bot.domain.activity import Activity, Presence, State, due_people
 from bot.language.cards import on_record, roll
 from bot.language.cards.labelled import those_on_leave, with_its_topic_as_words
 from bot.language.cards.on_record import Logged
+from bot.language.cards.only_a_remark import is_beside_the_meeting
 from bot.language.context import referring
 from bot.language.context.about_a_plan import has_been
 from bot.language.context.referring import is_only_a_day, is_only_a_limit, of_this_day
@@ -104,6 +105,8 @@ def corrected(
         return None
     of_it = with_its_topic_as_words(said)
     record = on_record.meant(of_it, _recent(message, of_it, work))
+    if record is not None and is_beside_the_meeting(said, record.day):
+        return None
     slots = on_record.changes(said, record) if record is not None else {}
     for clause in those_on_leave(said) if record is not None and slots and "leave" not in slots else ():
         slots = {**on_record.changes(_marked(message, clause), record), **slots} if record else slots

@@ -21,6 +21,7 @@ from bot.language.cards.few_words import only_its_length
 from bot.language.cards.no_answer_yet import MAY_BE_ROUNDABOUT, bare_answer, is_the_reason
 from bot.language.context import (
     by_the_card,
+    by_the_way,
     exempt,
     its_end,
     near_it,
@@ -56,6 +57,7 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
     for way in (
         _as_a_yes,
         _to_what_goes_out,
+        _said_by_the_way,
         _for_no_rule,
         _as_an_answer,
         _of_who_has_it,
@@ -105,6 +107,23 @@ def _to_what_goes_out(heard: Heard, listener: Listener, work: Work) -> Heard:
     speaks_of_one = bool(heard.roster.named_in(shown.readings[0].slots.get(WORDS, "")))
     words = to_what_goes_out.in_plain_words(said, shown.readings[0], speaks_of_one=speaks_of_one)
     return _as_if_said(words, heard, listener)
+
+
+def _said_by_the_way(heard: Heard, listener: Listener, work: Work) -> Heard:
+    incoming, words = heard.incoming, clean(heard.incoming.text)
+    if (
+        heard.speaker is None
+        or incoming.tap
+        or incoming.quoted
+        or incoming.address.chat
+        or not by_the_way.may_be_so(words)
+    ):
+        return heard
+    waits = work.pending.get(str(incoming.address)) is not None
+    talk = None if waits else by_the_way.by_the_way(words, _shown_last(heard, work), incoming.at)
+    if talk is None or not talk.we_say:
+        return _as_if_said(talk.stands_for if talk else "", heard, listener)
+    return heard._replace(sense=Sense(noted(talk.we_say), only_asks=True))
 
 
 def _for_no_rule(heard: Heard, _listener: Listener, work: Work) -> Heard:

@@ -1,10 +1,12 @@
 """下次换张明去; 书记3点半才散庭; 李娜那天还在外地: a name or a day in a remark changes no card [decision 209]."""
 
-from bot.language.intents import Intent, Waiting
+from datetime import date
+
+from bot.language.intents import Intent, Reading, Waiting
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, NAME, PART, PERIOD, TIME
 from bot.language.marking.said import Said
-from bot.language.marking.turns import TURNS
+from bot.language.marking.turns import CLAUSE, TURNS
 from bot.language.phrase import phrase
 
 LONGEST = 24
@@ -44,6 +46,16 @@ def _is_of_another_day(said: Said, card: Waiting) -> bool:
     return bool(spans) and not any(
         one["from"] <= shown.slots.get("date", one["from"]) <= one["to"] for one in spans
     )
+
+
+_OF_A_ROOM = phrase("坏了|落在|钥匙|^我(?:现在在|先去)|^(?:上[次回]|以前|去年)都?是[^，。]*开的?。?$")
+
+
+def is_beside_the_meeting(said: Said, on: date) -> bool:
+    """王芳下周休假; 三楼会议室空调坏了: said right after a meeting was logged or planned, it changes nothing of it."""
+    shown = Waiting((Reading(Intent.LOG_MEETING, {"date": str(on)}),))
+    is_one_clause = len(said.words) <= LONGEST and len(CLAUSE.findall(said.text)) == 1
+    return is_one_clause and (_is_of_another_day(said, shown) or _OF_A_ROOM.search(said.words) is not None)
 
 
 def is_only_a_remark(said: Said, waiting: Waiting) -> bool:

@@ -19,6 +19,11 @@ def _own_studies(said: Said) -> Reading:
 
 POINTS = (
     ItsPoint(
+        phrase("^(?!.*[谁他她]).*(?:(?:有没有|有哪些)(?:学习)?需?要补(?![登记录签交])|落了几[次回]学习)"),
+        lambda speaker: not speaker.offices and not speaker.roles,
+        lambda _said: reading(Intent.QUERY_OWN, what="make_up"),
+    ),
+    ItsPoint(
         phrase(
             f"{_ONE_QUESTION}(?!.*(?:集中|导|表|[删撤改]))(?:.*自学[^，。]{{0,5}}(?:记录|明细|[列查看]一?[下看]|列出|几[次个条小]|多[少久长]|哪些|哪几)"
             "|.*[列查看]一?[下看][^，。]{0,6}自学|那?我?的?自学的?呢)"

@@ -14,7 +14,7 @@ from bot.language.plain_forms.but_for import day_after_day
 from bot.language.plain_forms.day_first import with_its_day_first, with_the_day_behind_it
 from bot.language.plain_forms.hours import with_its_half_of_the_day, with_whole_times
 from bot.language.plain_forms.more_time import with_one_term
-from bot.language.plain_forms.named_behind import as_on_leave, with_names_first
+from bot.language.plain_forms.named_behind import as_on_leave, with_all_who_were_away, with_names_first
 from bot.language.plain_forms.not_signed import there_all_the_same
 from bot.language.plain_forms.on_behalf import with_whose_it_is
 from bot.language.plain_forms.one_more_leave import (
@@ -53,6 +53,7 @@ _OF_A_BRANCHS_LIFE = (
     without_what_it_was_about,
     with_one_list,
     with_names_first,
+    with_all_who_were_away,
     as_on_leave,
     without_the_one_that_stays,
     with_its_later_end,

@@ -34,8 +34,12 @@ _TELLS_WHY = phrase(
     f"{away.REASON}|[要得去有在因陪送接带办赶回跑]|不(?:在|舒服)|走不开|冲突|撞|忙|没(?:时间|空)|调解|评查|[加排]庭|外地"
 )
 _ONLY_KIN = phrase(f"[我俺]?[家的]?(?:{KIN})(?:也|要|得)?")
+_SOMEBODY = phrase(
+    f"(?:助理|书记员|庭长|法警|同事|保姆|律师|老师|有人)[也还]?[要得]?|[要得]?[给帮替]我?(?:{KIN})"
+)
+_IS_HE = phrase("^我(?![的家])")
 _OF_SOME_HOURS = phrase(
-    "^[^，。]*(?:今早|中午|早晨|[十九八]点前)[^，。]{0,3}假|[中上]午前?就?能?回(?!不)|^(?!.*下午).*上午.*半天|点[到至](?:1[012]|十[一二]?)点"
+    "(?:[点0]|点半)[到至-](?:[两二三23]点半?|1[45]:[0-9]{2})请|^[^，。]*(?:今早|中午|早晨|[十九八]点前)[^，。]{0,3}假|[中上]午前?就?能?回(?!不)|^(?!.*下午).*上午.*半天|点[到至](?:1[012]|十[一二]?)点"
 )
 _TELLS_WHO_OR_WHEN = phrase(f"{DAY}|{PERIOD}|{EVENT}|{NAME}|[我俺他她]")
 _OF_ALL = phrase("^[^我俺]*不[来去到](?:的话?)?[要得需就]要?请假[哦啊哈。]*$")
@@ -54,7 +58,20 @@ def is_his_leave(said: Said, leave: Reading) -> bool:
         or (said.has(_IS_A_GUESS) and "name" in leave.slots)
     ):
         return False
+    if (
+        "name" in leave.slots
+        and not said.speaker.offices
+        and (said.has(_ONLY_WHERE_HE_IS) or _to_a_leader(said))
+    ):
+        return False
     return not said.has(_OF_ALL) and (not clauses or any(_asks_for_it(said, one, leave) for one in clauses))
+
+
+_ONLY_WHERE_HE_IS = phrase(f"^{NAME}(?:{DAY}|{PART})+(?:不在|休假|出差)。?$")
+
+
+def _to_a_leader(said: Said) -> bool:
+    return any(one.offices for one in said.known()) and "给" in said.words
 
 
 _IS_NOT_OF_ALL_OF_IT = phrase(
@@ -103,7 +120,8 @@ def _asks_for_it(said: Said, asking: str, leave: Reading) -> bool:
         return False
     since = _SINCE_ITS_DAY.fullmatch(asking[: deed.start() if deed else 0])
     words = since["words"] if since is not None else ""
-    tells_why = _TELLS_WHY.search(words) is not None and not _ONLY_KIN.fullmatch(words)
+    is_anothers = _ONLY_KIN.fullmatch(words) or (_SOMEBODY.fullmatch(words) and not _IS_HE.search(words))
+    tells_why = _TELLS_WHY.search(words) is not None and not is_anothers
     return tells_why or is_known(words, _BEFORE_A_LEAVE)
 
 

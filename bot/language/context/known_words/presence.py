@@ -8,6 +8,7 @@ from bot.language.marking.marks import (
     DAY,
     EVENT,
     NAME,
+    NUMBER,
     PART,
 )
 from bot.language.marking.said import Said
@@ -46,8 +47,14 @@ def was_elsewhere(said: Said) -> bool:
     return is_foreign or not is_known(went["what"], _OF_THE_SESSION)
 
 
+_STAYS_AWAY = phrase(
+    f"(?:^|[，。 ])(?:我|人|就|{DAY}|{PART})*(?:不过?去了|在出差|请假|(?:晚点|{NUMBER}?一?会儿?|开完庭)再?过去)[吧啊哈。]*$"
+)
+"""签到，我就不过去了"""
+
+
 def is_there(said: Said, deed: Reading) -> bool:
-    if was_elsewhere(said):
+    if was_elsewhere(said) or ("names" not in deed.slots and said.has(_STAYS_AWAY)):
         return False
     if not said.has(_SAYS_WHERE) and not all(
         is_known(one, _BESIDE_BEING_THERE) for one in CLAUSE.findall(said.text)

@@ -3,7 +3,7 @@
 import re
 
 from bot.language.choice.still_to_do import is_later_today
-from bot.language.context.known_words.little import LITTLE
+from bot.language.context.known_words.little import LITTLE, is_not_over
 from bot.language.context.known_words.presence import was_elsewhere
 from bot.language.context.plainly import CLAUSE, is_known
 from bot.language.intents import Reading
@@ -13,7 +13,9 @@ from bot.language.marking.marks import (
     EVENT,
     LENGTH,
     NAME,
+    NUMBER,
     PART,
+    PERIOD,
 )
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -38,10 +40,17 @@ _OF_SOMETHING_ELSE = phrase(
 )
 
 
+_NOT_ALL_OF_IT = phrase(
+    f"补学了?[^，。完全都]{{0,3}}(?:部分|.点点|{NUMBER}%|[第前].{{1,2}}[篇章节页])[^，。]{{0,2}}。?$"
+)
+
+
 def has_made_up(said: Said, _deed: Reading) -> bool:
     if _IS_TO_COME.fullmatch(said.text) or said.has(_ONCE_IT_IS) or said.has(_OF_SOMETHING_ELSE):
         return False
     if said.has(_AS_A_PLAN) and is_later_today(said, said.words):
+        return False
+    if said.has(_NOT_ALL_OF_IT):
         return False
     before = [one.partition("补")[0] for one in CLAUSE.findall(said.text) if "补" in one]
     return not before or said.has(_OF_STUDY) or any(is_known(one, _BEFORE_MAKING_UP) for one in before)
@@ -55,19 +64,25 @@ _TELLS_ITS_LENGTH = phrase(f"[学读听抄写记刷啃翻添]|看(?!.*电视$)|�
 _ONLY_A_LENGTH = phrase(
     f"[用花耗历]时?|时[间长]|[一总]?共|[合总]?计|大[概约]|约莫|[约来多整足有算]|差不多|左右|前后|[到从至]|{LITTLE}"
 )
-_A_PASTIME = phrase(f"学了?{LENGTH}的?(?P<topic>[^，。 ]{{2,4}})。?$")
+_A_PASTIME = phrase(f"(?:学|{EVENT})了?{LENGTH}的?(?P<topic>[^，。 ]{{2,4}}|[A-Za-z]{{3,12}})。?$")
 _OF_A_STUDENT = phrase(
     "[党法典章例则论史书文课会告话选神想志规纪律政国民义习理学读材报讲案审判释条办程策德教务治传记录经验设建风纲求大二十四全九]|左右|打卡|多|[吧啊哈了]|就是"
+)
+
+
+_HOBBIES = phrase("书法|会计")
+_NOT_SO_LONG = phrase(
+    f"(?:不到|不足|没到|(?<!不)少于|还差){LENGTH}。?$|就够了|这学期|练[车琴字]|报{NUMBER}?一?下{PERIOD}"
 )
 
 
 def has_studied(said: Said, deed: Reading) -> bool:
     if said.has(_GOES_TO_STUDY) or said.has(_OF_ANOTHER) or said.has(_THAN_BEFORE):
         return False
-    if was_elsewhere(said):
+    if was_elsewhere(said) or said.has(_NOT_SO_LONG) or is_not_over(said, deed):
         return False
     pastime = _A_PASTIME.search(said.text)
-    if pastime is not None and not _OF_A_STUDENT.search(said.marks.plain(pastime["topic"])):
+    if pastime is not None and not _OF_A_STUDENT.search(_HOBBIES.sub("", said.marks.plain(pastime["topic"]))):
         return False
     return "minutes" not in deed.slots or not _has_a_length_of_something_else(said)
 

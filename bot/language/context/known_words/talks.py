@@ -2,7 +2,7 @@
 
 import re
 
-from bot.language.context.known_words.little import LITTLE
+from bot.language.context.known_words.little import LITTLE, is_not_over
 from bot.language.context.plainly import CLAUSE, is_known
 from bot.language.intents import Reading
 from bot.language.marking.marks import (
@@ -25,6 +25,7 @@ _OF_ANOTHERS_TALK = phrase(
     "|^[^，。]{2,8}[谈聊]过了，(?![^，。]*(?:[登记补]|思想|谈[心话]))"
 )
 """Or of one that only leads to something else."""
+_IS_PROPOSED = phrase(f"^[^了过]*(?:就[和跟找]{NAME}谈[心话]|谈[心话]吧|[叫喊]我)。?$")
 _WITH_EACH = phrase("都|各|分别")
 _AGREES_TO_IT = phrase("^(?:那|[好行][的吧]?，)我")
 
@@ -37,6 +38,8 @@ def has_talked(said: Said, talk: Reading) -> bool:
         and said.has(_OF_ANOTHERS_TALK)
         and not said.has(_WITH_EACH)
     ):
+        return False
+    if is_not_over(said, talk) or said.has(_IS_PROPOSED):
         return False
     if said.has(_HAS_TALKED) or talk.slots.get("date", "~") < str(said.today):
         return True

@@ -19,7 +19,17 @@ def is_said_of_anything(words: str) -> bool:
 
 
 def is_of_all_of_it(said: Said, _deed: Reading) -> bool:
-    return not _ONLY_A_PART.search(said.words)
+    return not _ONLY_A_PART.search(said.words) and not is_of_no_record(said.words)
+
+
+_OF_NO_RECORD = phrase(
+    "能来就来|能来上班|^(?:[^，。]{2,4}，)?(?:我先?|先)撤了[啊哈。]*$|(?:撤回|删[掉除])(?:刚才的?|那[条个])?(?:群|微信)?(?:消息|邮件|通知)。?$"
+)
+
+
+def is_of_no_record(words: str) -> bool:
+    """我先撤了 is a goodbye; 能来就来 keeps the leave; a message in a chat is none of our records."""
+    return _OF_NO_RECORD.search(words) is not None
 
 
 _ONLY_A_SLIP = phrase(

@@ -12,6 +12,7 @@ from bot.language.marking.marks import (
     DAY,
     EVENT,
     ITEM,
+    LENGTH,
     NAME,
     NUMBER,
     PART,
@@ -46,9 +47,12 @@ _OF_AN_OPINION = phrase(
 )
 
 
+_OF_NO_LEAVE = phrase(f"销假|^{NAME}也不同意。?$")
+
+
 def is_on_his_request(said: Said, verdict: Reading) -> bool:
     """On somebody's request. A clause before it holds no more than his name, unless the request is spoken of."""
-    if not is_his_verdict(said, verdict):
+    if not is_his_verdict(said, verdict) or said.has(_OF_NO_LEAVE):
         return False
     if said.has(_MAKES_SURE) or (verdict.intent is Intent.APPROVE and said.has(_WAITS_FOR_MORE)):
         return False
@@ -94,8 +98,14 @@ def is_handed_in(said: Said, _deed: Reading) -> bool:
     return not (said.has(_MAKES_SURE) or _IN_PART.search(said.words) or said.has(_IS_TO_BE_CHECKED))
 
 
+_NOT_PASSED_YET = phrase(
+    f"(?:销号|验收)(?:的?材料|申请|单|表)。?$|(?:{ITEM}|{DAY})(?:{DAY}|{PART}|{PERIOD}|过{LENGTH})再?销号。?$"
+)
+
+
 def is_passed(said: Said, verdict: Reading) -> bool:
-    return not said.has(_MAKES_SURE) and not said.has(_WAITS_FOR_MORE) and is_his_verdict(said, verdict)
+    is_open = said.has(_MAKES_SURE) or said.has(_WAITS_FOR_MORE) or said.has(_NOT_PASSED_YET)
+    return not is_open and is_his_verdict(said, verdict)
 
 
 def is_asked_for_now(said: Said, _more_time: Reading) -> bool:
