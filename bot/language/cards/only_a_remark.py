@@ -48,7 +48,7 @@ def _is_of_another_day(said: Said, card: Waiting) -> bool:
     )
 
 
-_OF_A_ROOM = phrase("坏了|落在|钥匙|^我(?:现在在|先去)|^(?:上[次回]|以前|去年)都?是[^，。]*开的?。?$")
+_OF_A_ROOM = phrase("坏了|落在")
 
 
 def is_beside_the_meeting(said: Said, on: date) -> bool:

@@ -116,7 +116,7 @@ _TALK = (
         _whole(
             "(?:假没批下来|一直没人批)[怎咋]么?办|[^，。我他她]{2,3}(?:不在|出差了|休假了)(?:的话我的假|请假找)?谁来?批假?"
         ),
-        stands_for="我的假还有谁能批",
+        stands_for="我请假批了没，谁还能批",
     ),
     # right after a request for leave
     ByTheWay(

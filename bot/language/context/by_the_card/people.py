@@ -23,7 +23,9 @@ _LIKEWISE = phrase(f"({NAME})([^，。{NAME[1:-1]}]{{2,6}})，({NAME})(?:也是|
 _FROM_AFAR = phrase(f"({ROW})(?:没到现场，|不在现场，)?是?{FROM_AFAR}")
 _ON_DUTY = phrase(f"({NAME})是?(?:去|外出){away.REASON}去?了?")
 _STRUCK, _AWAY = "[去删减划]掉", f"(?:{ON_LEAVE}|{ABSENT})"
-_OFF_THE_ROLL = phrase(f"(?:{_STRUCK}|不含|不包括)(?:{ROW})|把?(?:{ROW})(?:{_STRUCK}|除外)")
+_OFF_THE_ROLL = phrase(
+    f"(?:{_STRUCK}|不含|不包括|(?:不是全到，)?少了|多算了)(?:{ROW})|差(?:{ROW}){NUMBER}个|把?(?:{ROW})(?:{_STRUCK}|除外)"
+)
 _OFF_THE_LIST = phrase(
     f"(?:{_AWAY}的)?{_STRUCK}(?:{ROW})(?:的{_AWAY})?|把?(?:{ROW})(?:从{_AWAY}(?:名单)?[里中]|的{_AWAY})?{_STRUCK}"
 )
@@ -31,6 +33,10 @@ _COUNTS_AS_THERE = phrase(f"[加补算]上(?:{ROW})|把?(?:{ROW})也?(?:[加补�
 _FEWER = phrase(f"[少差]了?(?P<many>{NUMBER})?[个位]人?，?(?P<who>{ROW})?")
 _NOBODY = phrase(f"没有?人({ON_LEAVE}|{ABSENT})|没有({ON_LEAVE}|{ABSENT})的")
 _IS_ANOTHER = phrase(f"({ON_LEAVE}|{ABSENT})的(?:那个是|应该是|其实是|改成).{{2,4}}")
+_WRONGLY_NAMED = phrase(
+    f"(?:名字)?[说写搞]错人?了，(?:({ON_LEAVE}|{ABSENT})的是.{{2,4}}|是.{{2,4}}({ON_LEAVE}|{ABSENT}))。?"
+)
+_HE_CAME = phrase("哦?[他她](?:后来|其实)?来了")
 _ONE_MORE, _ONE_LESS = phrase("还有(我)"), phrase(f"去掉({ROW})")
 
 
@@ -65,9 +71,13 @@ def _added_or_taken_away(said: Said, text: str, card: OnTheCard) -> str:
         return "" if card.away else f"缺席{said.marks.plain(found['many'] or '1')}人"
     names = [one.name for one in said.known()]
     are_away = {one in card.away for one in names}
-    if (found := _IS_ANOTHER.fullmatch(said.marks.plain(text))) and are_away == {False}:
-        old = card.people.get(found[1], ())
-        return f"{found[1]}的不是{old[0]}，是{names[0]}" if len(old) == len(names) == 1 else ""
+    found = _IS_ANOTHER.fullmatch(said.marks.plain(text)) or _WRONGLY_NAMED.fullmatch(said.source)
+    if found and are_away == {False}:
+        label = found[found.lastindex or 1]
+        old = card.people.get(label, ())
+        return f"{label}的不是{old[0]}，是{names[0]}" if len(old) == len(names) == 1 else ""
+    if len(card.away) == 1 and _HE_CAME.fullmatch(text):
+        return _came(card.away)
     if are_away == {True} and (_OFF_THE_LIST.fullmatch(text) or _COUNTS_AS_THERE.fullmatch(text)):
         return _came(names)
     is_less = are_away == {False} and (_FEWER.fullmatch(text) or _OFF_THE_ROLL.fullmatch(text))
