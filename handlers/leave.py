@@ -186,7 +186,7 @@ def think_again(message: Message, work: Work) -> Reply | Proposal:
 @routes.on(Intent.NOTIFY, title="催批请假", about="leave")
 def hurry(message: Message, work: Work) -> Reply:
     """老陈怎么还不批，你催一下: once a day the request is put before him again."""
-    done = leave_requests.hurry(work, message.sender, message.at, people_named(message))
+    done = leave_requests.hurry(work, message.sender, message.at, message.roster.named_in(message.said))
     if done is None:
         return Reply("您没有等着批的请假。", aside=wording.IN_PRIVATE)
     approver, told = done

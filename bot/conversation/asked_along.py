@@ -160,7 +160,8 @@ class AskedAlong:
         return self._beside(done, "确认后接着答。")
 
     def _left_open(self, done: Reply) -> Reply:
-        return self._beside(done, "我没有听懂，请单独再问一次。") if self.halves.plainly_asks else done
+        is_open = self.halves.plainly_asks and not only_asks_what_now(self.halves.asked)
+        return self._beside(done, "我没有听懂，请单独再问一次。") if is_open else done
 
     def _beside(self, done: Reply, words: str) -> Reply:
         """A card stands last."""

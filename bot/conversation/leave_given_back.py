@@ -19,6 +19,7 @@ from bot.language.context.given_back import (
     has_come,
     only_its_reason_is_gone,
 )
+from bot.language.context.leave_changed import gives_back_only_an_end
 from bot.language.context.which_record import Traits, of_more_than_a_leave
 from bot.language.intents import Asked, Choice, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking import away
@@ -36,6 +37,8 @@ _HAS_BEEN = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY})
 
 def needed_no_more(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """None where a plain word to withdraw it goes its usual way."""
+    if gives_back_only_an_end(said):
+        return None
     if of_more_than_a_leave(said):
         return None
     plainly = _plainly(alone)

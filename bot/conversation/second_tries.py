@@ -6,8 +6,8 @@ from bot.conversation import (
     called_off,
     card_untouched,
     choice_and_more,
+    fault_more_exactly,
     in_a_few_words,
-    its_manner,
     matter_in_hand,
     not_done_yet,
     offer_taken,
@@ -39,7 +39,7 @@ def second_tries(
     return [
         *called_off.the_record(message, work),
         *choice_and_more.second_try(message, waits, goes_on, work),
-        *its_manner.second_try(message, waits, work),
+        *fault_more_exactly.second_try(message, waits, work),
         *not_done_yet.second_try(message, waits, work),
         *remark_or_objection.second_tries(on_trial(message, waits, goes_on, work)),
         *(asked_politely.as_an_order(message, goes_on) if waits is None else ()),

@@ -1,7 +1,11 @@
 """人数不对; 日期错了: he says which value of the card is wrong [decision 222]."""
 
-from bot.domain.rectification import MANNER_NAMES, Manner
+from collections.abc import Sequence
+
+from bot.domain.rectification import MANNER_NAMES
+from bot.language.intents import Reading, Slots
 from bot.language.phrase import phrase
+from bot.language.text.secrecy import without_numbers
 
 _WRONG = "[^，。]{0,2}(?:不对|错|有误|有问题|要改|得改|改一?下)"
 _ASKED = {
@@ -31,9 +35,12 @@ _MANNERS = {words.removesuffix("检查"): manner for manner, words in MANNER_NAM
 _ITS_MANNER = phrase(
     f"(?:不是..(?:检查)?，)?(?:(?:检查)?方式)?(?:是|改[成为]|算|：)?({'|'.join(_MANNERS)})(?:检查)?(?:发现)?的?。?"
 )
+_MORE_OF_THE_FAULT = phrase("(?:问题(?:后面)?[加补]上|具体是|主要是)[，：]?([^，。]{3,20})。?")
 
 
-def manner_meant(words: str) -> Manner | None:
-    """检查方式改成抽查"""
-    found = _ITS_MANNER.fullmatch(words)
-    return _MANNERS[found[1]] if found else None
+def of_a_finding(words: str, shown: Sequence[Reading]) -> Slots:
+    """检查方式改成抽查 is of all that are shown; words are added only where there is one."""
+    if found := _ITS_MANNER.fullmatch(words):
+        return {"manner": _MANNERS[found[1]].value}
+    more = _MORE_OF_THE_FAULT.fullmatch(words) if len(shown) == 1 and "text" in shown[0].slots else None
+    return {"text": f"{shown[0].slots['text']}，{without_numbers(more[1])}"} if more else {}

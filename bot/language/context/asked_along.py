@@ -229,7 +229,7 @@ _CALLED: Mapping[str, str] = {
 }  # fmt: skip
 
 
-_WHAT_NOW = phrase("(?:你[看说]|[这那]个?|可|该|要)*(?:怎么|咋)[办整弄搞]好?[呢啊呀？。]*")
+_WHAT_NOW = phrase("(?:你[看说]|[这那]个?|可|该|要){0,4}(?:怎么|咋)[办整弄搞]好?[呢啊呀？。]*")
 
 
 def only_asks_what_now(asked: str) -> bool:

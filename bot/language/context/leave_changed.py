@@ -149,3 +149,7 @@ def another_reason(said: Said) -> Reason | None:
     """改成下周五，去看病: in a last clause that says no more."""
     *others, last = CLAUSE.findall(said.text)
     return away.reason(last) if others and len(last) <= A_REASON and not _A_DAY.search(last) else None
+
+
+def gives_back_only_an_end(said: Said) -> bool:
+    return _AN_END_OF_IT.fullmatch(said.words) is not None

@@ -4,7 +4,7 @@ import re
 
 from bot.language.context.by_the_card.facts import TOOK_PART, on_the_card
 from bot.language.context.by_the_card.people import of_the_roll, of_those_who_went
-from bot.language.context.by_the_card.values import one_value, one_value_in_full
+from bot.language.context.by_the_card.values import one_value, with_its_unit
 from bot.language.context.one_topic_more import topic_beside_a_card
 from bot.language.marking.items import as_days
 from bot.language.marking.said import Said
@@ -12,7 +12,7 @@ from bot.language.phrase import phrase
 
 LONGEST = 60
 _MAY_BE = phrase(
-    "不是|[改换][成为]|[错反]了|都|也|一样|同上|线上|视频|去|外出|没[来参]|还有我|[去删减划]掉|不含|不包括|除外|[加补算]上|算到|^[少差还]|没[有人]|应该是|其实是|那个是|议题|另外|同时|一项|时长|少了|多算|错人|[他她].{0,2}来了|[具主][体要]是|^(?:日期|期限|参加人)"
+    "不是|[改换][成为]|[错反]了|都|也|一样|同上|线上|视频|去|外出|没[来参]|还有我|[去删减划]掉|不含|不包括|除外|[加补算]上|算到|^[少差还]|没[有人]|应该是|其实是|那个是|议题|另外|同时|一项|时长|少了|多算|错人|[他她].{0,2}来了|^(?:日期|期限|参加人)"
 )
 _LEADS_IN = phrase("^(?:(?:不对|[说写记打]错了|不好意思|哦|哎呀?)，)+")
 _NEEDS_NO_CARD = phrase(
@@ -44,7 +44,7 @@ def with_its_labels(said: Said, shown: str) -> str:
         return words
     if "主题" in card.words and card.title != "志愿服务" and (topic := topic_beside_a_card(said)):
         return f"再加一个议题：{topic}"
-    if words := one_value_in_full(said, card):
+    if words := with_its_unit(said, card):
         return words
     changes = []
     while change := one_value(said, text, card):

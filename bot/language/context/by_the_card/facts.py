@@ -11,7 +11,6 @@ _A_CARD = phrase(
     "【请确认】(?!更|撤|取消|通知|提醒|转告)(?P<title>[^：\n]{2,12})：(?P<facts>[^\n]+)。\n(?![^\n：]{2,12}：)"
 )
 _A_FACT = phrase("，(地点|主题|主持|记录|主讲|参加人|问题)：?“?([^，”]+)")
-_THE_WHOLE_FAULT = phrase("，(问题)：“([^”]+)”")
 _THOSE_AWAY = phrase(f"({ON_LEAVE}|{ABSENT})[0-9]+人（([^）]+)）")
 _ITS_DAY = phrase("(?:^|，期限)([0-9]+月[0-9]+日)")
 _A_REASON = phrase("，[^；]*")
@@ -44,7 +43,6 @@ def on_the_card(shown: str) -> OnTheCard | None:
     if found is None or not re.search("^预告|^志愿|^检查问题|，应到", found["title"] + found["facts"]):
         return None
     facts = dict(_A_FACT.findall(found["facts"]))
-    facts |= dict(_THE_WHOLE_FAULT.findall(found["facts"]))
     facts |= {label: _A_REASON.sub("", names) for label, names in _THOSE_AWAY.findall(found["facts"])}
     return OnTheCard(
         found["title"],

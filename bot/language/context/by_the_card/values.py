@@ -42,14 +42,11 @@ def one_value(said: Said, text: str, card: OnTheCard) -> tuple[str, int] | None:
     return (words, found.end()) if found and words else None
 
 
-_MORE_OF_THE_FAULT = phrase("(?:问题(?:后面)?[加补]上|具体是|主要是)[，：]?([^，。]{3,20})。?")
 _WITHOUT_ITS_UNIT = phrase(r"时长(?:改[成为]|是|：)?([1-9](?:\.5)?)。?")
 
 
-def one_value_in_full(said: Said, card: OnTheCard) -> str:
-    """具体是缺少签名 adds to the fault; 时长3 is of hours, on the card of a service."""
-    if "问题" in card.words and (more := _MORE_OF_THE_FAULT.fullmatch(said.words)):
-        return f"问题改成{card.words['问题']}，{more[1]}"
+def with_its_unit(said: Said, card: OnTheCard) -> str:
+    """时长3 is of hours, on the card of a service."""
     hours = _WITHOUT_ITS_UNIT.fullmatch(said.words) if card.title == "志愿服务" else None
     return f"时长改成{hours[1]}小时" if hours else ""
 
