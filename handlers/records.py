@@ -93,7 +93,12 @@ def own_studies(message: Message, work: Work) -> Reply:
     lines = (
         "，".join(
             filter(
-                None, (wording.day_of_week(one.on), one.minutes and wording.duration(one.minutes), one.topic)
+                None,
+                (
+                    wording.day_of_week(one.on),
+                    wording.duration(one.minutes) if one.minutes else "",
+                    one.topic,
+                ),
             )
         )
         for one in entries[-2 * LATEST :]
