@@ -16,7 +16,7 @@ from bot.conversation.while_asked import is_a_fresh_question
 from bot.domain import permissions
 from bot.domain.activity import Event, State
 from bot.domain.case import Stage
-from bot.language.cards import field_and_value, to_what_goes_out
+from bot.language.cards import field_and_value
 from bot.language.cards.few_words import only_its_length
 from bot.language.cards.no_answer_yet import MAY_BE_ROUNDABOUT, bare_answer, is_the_reason
 from bot.language.context import (
@@ -27,6 +27,7 @@ from bot.language.context import (
     near_it,
     second_thought,
     the_next_problem,
+    to_what_goes_out,
     whole_house,
 )
 from bot.language.context.asked_for_him import MAY_BE_FOR_HIM, as_his_question

@@ -22,6 +22,7 @@ LONGEST_PIECE = 2
 
 _HOLIDAY = phrase("[休歇请]年休?假|婚假|(?<!陪)产假")
 """With whomever it is spent."""
+_ONLY_SOUNDS_LIKE_DUTY = phrase("(?:驾校|法考)培训|[差班]后[补调倒]休")
 _OWN_ERRANDS = (
     (Reason.FAMILY, phrase("父母|亲戚|追悼|遗体|葬礼|扫墓")),
     (Reason.ILLNESS, phrase("拆线|针灸|换药|拿药|推拿|拍片")),
@@ -34,7 +35,7 @@ _AT_WORK = phrase("[院庭案]|当事人|[原被]告|领导|单位|专家|检查
 _AT_WORK_IN_A_HOSPITAL = phrase(
     "^(?!.*我[^，。去到]{0,3}[病疼痛烧]).*医院[^，。]{0,6}(?:笔录|[调取]病历|证据|当事人|慰问)"
 )
-_IN_A_WHILE = phrase(f"^(?:[待等一]|{NUMBER})会儿?的?")
+_IS_NO_REASON = phrase(f"^(?:[待等一]|{NUMBER})会儿?的?|没有?庭(?=，但)")
 _CLAUSES = phrase("[，。；：！\n ]+")
 _NO_REASON = phrase(
     "请.{0,2}假|告假|不是[只光就]?请?|[那这]?一?天|都要|[是从到]|(?:来|去|到|参加|赶|学|出席|开|听)不(?:了|成|到|上)|学习|支部|开会|[A-Z，。；：！/ ]+"
@@ -44,9 +45,9 @@ _NO_REASON = phrase(
 
 def reason(said: Said) -> str | None:
     """The code of the reason; None where none is said. Another's illness is of the family; a child in a case is not."""
-    said = said.part(_IN_A_WHILE.sub("", said.text)) if "会" in said.text else said
+    said = said.part(_IS_NO_REASON.sub("", said.text))
     named = [why.value for why in _named(said)]
-    if _HOLIDAY.search(said.words):
+    if _HOLIDAY.search(said.words) or _ONLY_SOUNDS_LIKE_DUTY.search(said.words):
         return Reason.OTHER.value
     if named == [Reason.ILLNESS.value] and _AT_WORK_IN_A_HOSPITAL.search(said.words):
         return Reason.OFFICIAL_DUTY.value

@@ -7,6 +7,7 @@ a verdict is for, are not: with any other it is shown first.
 from collections.abc import Callable, Mapping
 
 from bot.language.context.known_words import his_verdict, leave, presence, study, talks, undoing, verdicts
+from bot.language.context.known_words.small_words import leave_no_doubt
 from bot.language.intents import Intent, Reading
 from bot.language.marking.said import Said
 
@@ -28,4 +29,4 @@ _KNOWN: Mapping[Intent, Callable[[Said, Reading], bool]] = {
 
 
 def is_in_known_words(said: Said, deed: Reading) -> bool:
-    return deed.intent not in _KNOWN or _KNOWN[deed.intent](said, deed)
+    return (deed.intent not in _KNOWN or _KNOWN[deed.intent](said, deed)) and leave_no_doubt(said, deed)
