@@ -17,7 +17,7 @@ from bot.conversation.router import Audience, Message, Proposal, Question, Route
 from bot.conversation.slots import day_of, event_of
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.verdicts import other_requests
-from bot.conversation.which_problem import people_named
+from bot.conversation.which_problem import others_named, people_named
 from bot.conversation.which_request import CHOSEN, which_request
 from bot.domain import permissions
 from bot.domain.activity import Event, Leave, Presence, Reason
@@ -186,7 +186,7 @@ def think_again(message: Message, work: Work) -> Reply | Proposal:
 @routes.on(Intent.NOTIFY, title="催批请假", about="leave")
 def hurry(message: Message, work: Work) -> Reply:
     """老陈怎么还不批，你催一下: once a day the request is put before him again."""
-    done = leave_requests.hurry(work, message.sender, message.at, message.roster.named_in(message.said))
+    done = leave_requests.hurry(work, message.sender, message.at, others_named(message))
     if done is None:
         return Reply("您没有等着批的请假。", aside=wording.IN_PRIVATE)
     approver, told = done

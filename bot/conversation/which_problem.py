@@ -174,8 +174,10 @@ def ours(message: Message) -> Fits:
 
 def people_named(message: Message) -> list[Person]:
     """Whoever is called by his full name, of whatever branch: who looks after all speaks of all."""
-    if not message.sender.roles & problems.LOOKS_EVERYWHERE:
-        return []
+    return others_named(message) if message.sender.roles & problems.LOOKS_EVERYWHERE else []
+
+
+def others_named(message: Message) -> list[Person]:
     return [one for one in message.roster.named_in(message.said) if one != message.sender]
 
 
