@@ -29,10 +29,6 @@ def _whole(words: str) -> re.Pattern[str]:
     return phrase(f"(?:[你您]好，|请问|那)?(?:{words})[啊呀呢吧？。！]*")
 
 
-def _nothing(shown: str) -> bool:
-    return not shown
-
-
 _NEW_HERE = "我(?:是新来的|是新人|是?刚(?:转来|调来|调过来|入职|到这个支部|接手)|第一次用)|初次见面|新人报到"
 _A_SLIP = "(?:[点按弄填说搞发]|操作)错了?"
 _HE = "(?:[他她]|组长|[^，。我]{2,3})"
@@ -101,11 +97,6 @@ _TALK = (
         _whole("举个例子|给个例子|打个比方|能不能通俗一点|说得通俗点|简短点"),
         stands_for="说简单点",
         after=bool,
-    ),
-    ByTheWay(
-        _whole("我(?:是|叫)(?:[^，。]{2,5}的)?[^，。的了吗谁几]{2,3}(?:，以后请多指教)?(?<!党员)"),
-        stands_for="你好",
-        after=_nothing,
     ),
     ByTheWay(_whole("好的我试试|没事了，我自己弄好了|不好意思打扰了"), "好的，有事随时说。"),
     ByTheWay(
