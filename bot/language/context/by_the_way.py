@@ -124,6 +124,13 @@ _TALK = (
         stands_for="还有谁能批",
         after=replies.awaits_approval,
     ),
+    ByTheWay(
+        _whole(
+            f"(?:(?:要是|如果|万一){_HE}?|{_HE}(?:要是|如果))(?:一直)?(?:不批|没批|不同意)(?:[怎咋]么?办|咧)?(?:，?算我?缺[席勤]吗)?"
+        ),
+        "批没批都会通知您。还没批的申请一直留着，可以说“催一下”。不同意的话请照常参加，实在去不了请当面说明。",
+        after=replies.awaits_approval,
+    ),
     ByTheWay(_whole("我?还是(?:参加|去|来)"), stands_for="不用请假了", after=replies.awaits_approval),
     # right after a verdict, or an entry
     ByTheWay(

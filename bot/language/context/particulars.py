@@ -325,6 +325,9 @@ class Particulars:
             "让我改",
             "叫我改",
             "我要整改",
+            "有我的活",
+            "有我的事",
+            "有我的任务",
         ) and not self.names("我们")
 
     @property

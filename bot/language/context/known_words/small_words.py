@@ -54,8 +54,14 @@ def _is_entered_late(said: Said, _deed: Reading) -> bool:
     return _LATE.search(said.words) is not None and said.event() is None and said.glance(Tense.PAST) is None
 
 
+def _has_two_days(said: Said, plan: Reading) -> bool:
+    """下周二之前换了。明早再发给他: one of them is not the day of the plan. 2号 is a day's mark too."""
+    days = {said.plain(one) for one in re.findall(DAY, said.text)} - {f"{plan.slots.get('item')}号"}
+    return "due_on" in plan.slots and len(days) > 1
+
+
 _IS_MADE_UP = phrase(
-    f"补(?![学课]已经?(?![完做学看搞补结好]))(?:[^，。]{{0,8}}(?:[了啦咯哒完过毕好齐上掉的]|完成|搞定|结束|打卡|登记|{LENGTH}|{EVENT}|》|[A-Za-z✅]))"
+    f"补(?![学课]已经?(?![完做学看搞补结好]))(?:[^，。]{{0,8}}(?:[了啦咯哒完过毕好齐上掉的]|的课|完成|搞定|结束|打卡|登记|{LENGTH}|{EVENT}|》|[A-Za-z✅]))"
     f"[了啦哈啊呀哦咯喽的噻呗吧]*(?:[帮给]?我?(?:登记?|记)(?:上|{NUMBER}?一?下)?吧?)?$|已经?补[学课]?$|(?:^|[登记])补[学课]?(?:$|：|{DAY})"
 )
 _ASKS_TO_BE_SIGNED_IN = phrase("(?P<before>[^，。！ ]*?)[帮给]我[签报打]|^给(?P<whom>我[^，。和跟签]{2,4})签")
@@ -91,6 +97,8 @@ _BACK_BEFORE_IT = _with(
 _ASKED_BEFORE = _with("(?:已经|上次)延期|申请过|^(?!.*申请).*延期到[^，。]+了。?$")
 _HE_DISAGREES = _with(f"问了，{NAME}|{NAME}[他她]不同意")
 
+_ON_HEARSAY = _with(f"{NAME}(?:跟我)?说[^，。]+了，")
+
 _OF_A_VERDICT = (_MAKES_SURE, _LATER, _ON_TERMS)
 _DOUBTS: Mapping[Intent, tuple[Doubt, ...]] = {
     Intent.CHECK_IN: (_OF_SOMEBODY, _IS_ELSEWHERE, _signs_from_afar),
@@ -110,7 +118,7 @@ _DOUBTS: Mapping[Intent, tuple[Doubt, ...]] = {
     Intent.APPROVE: (*_OF_A_VERDICT, _names_another_session),
     Intent.REFUSE: (_MAKES_SURE, _names_another_session, _HE_DISAGREES),
     Intent.VERIFY_ITEM: _OF_A_VERDICT,
-    Intent.SUBMIT_ITEM: (*_OF_A_VERDICT, _is_of_a_later_day),
+    Intent.SUBMIT_ITEM: (*_OF_A_VERDICT, _is_of_a_later_day, _ON_HEARSAY),
     Intent.OBJECT_ITEM: (_with("吧。?$|异议也|先跟"), _LATER),
     Intent.EXTEND_ITEM: (_ASKED_BEFORE,),
     Intent.PLAN_ITEM: (
@@ -121,4 +129,6 @@ _DOUBTS: Mapping[Intent, tuple[Doubt, ...]] = {
 
 
 def leave_no_doubt(said: Said, deed: Reading) -> bool:
+    if deed.intent is Intent.PLAN_ITEM and _has_two_days(said, deed):
+        return False
     return len(said.words) > SHORT or not any(one(said, deed) for one in _DOUBTS.get(deed.intent, ()))
