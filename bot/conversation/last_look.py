@@ -22,6 +22,7 @@ from bot.language.context.framed_steps import stands_in_a_frame, under_its_headi
 from bot.language.context.his_pause import from_its_first_day
 from bot.language.context.in_one_run import is_easily_mistaken
 from bot.language.context.known_words import is_in_known_words
+from bot.language.context.known_words.undoing import is_of_no_record
 from bot.language.context.left_to_work_out import is_left_to_work_out, likelier_day
 from bot.language.context.new_bounds import day_he_can_come
 from bot.language.context.not_to_be_done import bids_us_wait, is_not_to_be_done
@@ -104,6 +105,8 @@ def doubt(message: Message) -> Wavers | None:
 def _is_of_something_else(message: Message) -> bool:
     """刚才那俩人的假 is not the one leave that is left; and to have talked a problem over is no 谈心谈话."""
     if message.intent is Intent.CHECK_IN and message.says(DeedCue.ONLY_NAMES_THE_SHEET):
+        return True
+    if message.intent is Intent.REVOKE and is_of_no_record(clean(message.text)):
         return True
     if INSTEAD in message.slots and is_of_an_earlier_one(message.text):
         return True

@@ -8,7 +8,7 @@ from bot.language.choice.offering import CARDS, shall_i
 from bot.language.choice.still_to_do import GIVEN_UP, NOT_YET
 from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marking.items import as_items, numbered
-from bot.language.marking.marks import BRANCH, PERIOD
+from bot.language.marking.marks import BRANCH, DAY, PERIOD
 from bot.language.marking.said import Said
 from bot.language.marking.turns import CLAUSE, PAUSE, TAKES_BACK
 from bot.language.phrase import phrase
@@ -330,6 +330,7 @@ def _of_the_others(said: Said, as_said: Understanding, read: Read) -> Understand
     kinds = [TOLD_APART_BY.get(intent, ()) for intent in _intents(anew)]
     are_its_like = all(any(kind.match(one) for kind in each) for each in kinds for one in aside)
     may_be_of_it = Intent.VERIFY_ITEM in _intents(anew) and any(map(_HE_WILL_LOOK.match, aside))
+    may_be_of_it |= any(map(_NAMES_NO_OTHER.match, aside))
     return (
         replace(anew, stands=anew.stands or words, turned=anew.turned or may_be_of_it)
         if are_its_like
@@ -340,6 +341,8 @@ def _of_the_others(said: Said, as_said: Understanding, read: Read) -> Understand
 _ONES_OWN = frozenset({Intent.LEAVE, Intent.MAKE_UP, Intent.LOG_STUDY, Intent.CHECK_IN, Intent.REVOKE})
 _HE_WILL_LOOK = phrase("我")
 """4号可以了，我明天去现场看看再定 names no other problem."""
+_NAMES_NO_OTHER = phrase(f"我?(?:{DAY}|{PERIOD}|回头|改天|过两天)我?再(?:办|批|销|验收|提?交)")
+"""4号通过，明天再办"""
 
 
 def _unless_taken_back(said: Said, as_said: Understanding) -> Understanding:

@@ -93,6 +93,7 @@ _OF_ITS_MATERIAL = _with(
 _OF_AN_ERRAND = _with(f"^(?!.*(?:[心话登记]|思想|{DAY}.*[谈聊])).*[谈聊]了，[^，。]*[他她]")
 _BACK_BEFORE_IT = _with(
     f"请假到(?:{PART}|{TIME})|{TIME}前回来|{PERIOD}也(?:是|{NUMBER}?一?样)|^{DAY}出差去不了了。?$"
+    f"|^我?{DAY}{PART}?{TIME}请个?假。?$"
 )
 _ASKED_BEFORE = _with("(?:已经|上次)延期|申请过|^(?!.*申请).*延期到[^，。]+了。?$")
 _HE_DISAGREES = _with(f"问了，{NAME}|{NAME}[他她]不同意")
