@@ -55,6 +55,8 @@ _ONLY_ITS_BEGINNING = "预告只记开始时间，不记几点结束，这句话
 
 
 def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
+    if heard.sense.understanding.is_secret:
+        return heard
     for way in (
         _as_a_yes,
         _to_what_goes_out,

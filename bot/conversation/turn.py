@@ -186,6 +186,8 @@ class Dialogue:
 
     def _reply(self, heard: Heard, message: Message, work: Work, *, may_write: bool) -> Reply:
         try:
+            if heard.sense.understanding.is_secret:  # whatever waits: it is put on no card
+                return own_matter(message, heard.sense.understanding, work, may_write=may_write)
             if heard.sense.plain and waiting.current(message, work) is None:
                 with work.savepoint():
                     done = straight_to_it(message, work) if heard.sense.bare else None

@@ -174,6 +174,11 @@ class Understanding:
     def question(self) -> str | None:
         return self.asked.text if self.asked is not None else None
 
+    @property
+    def is_secret(self) -> bool:
+        """Then it is refused: it is neither reworded nor read a second time."""
+        return any(one.intent is Intent.REFUSE_SECRET for one in self.readings)
+
 
 @dataclass(frozen=True, slots=True)
 class PartSaid:

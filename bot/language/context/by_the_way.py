@@ -10,10 +10,10 @@ from typing import NamedTuple
 
 from bot.language.context import replies
 from bot.language.context.second_thought import was_written
+from bot.language.marking.days import WEEKDAYS
 from bot.language.phrase import phrase
 
 LONGEST = 28
-_WEEKDAYS = "一二三四五六日"
 
 
 class ByTheWay(NamedTuple):
@@ -169,6 +169,6 @@ def by_the_way(words: str, shown: str, now: datetime) -> ByTheWay | None:
     if _WHAT_DAY.fullmatch(words):
         return ByTheWay(
             _WHAT_DAY,
-            f"现在是{now.year}年{now.month}月{now.day}日，周{_WEEKDAYS[now.weekday()]}，{now:%H:%M}。",
+            f"现在是{now.year}年{now.month}月{now.day}日，周{WEEKDAYS[now.weekday()]}，{now:%H:%M}。",
         )
     return next((one for one in _TALK if one.words.fullmatch(words) and one.after(shown)), None)

@@ -91,6 +91,8 @@ class Closely:
 
     def _in_full(self, text: str) -> Understanding:
         usual = self._as_told(text)
+        if usual.is_secret:
+            return usual
         if MAY_HAVE_ONE.search(text):
             usual = with_its_story(self.marked(text), usual)
         if NOT_SIGNED.search(text):

@@ -80,8 +80,7 @@ def as_pasted(text: str, names: Collection[str], marked: Marked, read: Read, pla
 
 def _may_be_secret(found: Paper, usual: Understanding) -> bool:
     """Topics are kept as they are written: never one that tells of a case."""
-    is_refused = any(one.intent is Intent.REFUSE_SECRET for one in usual.readings)
-    return is_refused or any(_OF_A_CASE.search(one) for one in found.topics)
+    return usual.is_secret or any(_OF_A_CASE.search(one) for one in found.topics)
 
 
 def _has_another_matter(found: Paper, usual: Understanding, plainly: Read) -> bool:

@@ -19,7 +19,7 @@ def is_said_of_anything(words: str) -> bool:
 
 
 def is_of_all_of_it(said: Said, _deed: Reading) -> bool:
-    return not _ONLY_A_PART.search(said.words) and not is_of_no_record(said.words)
+    return not _ONLY_A_PART.search(said.words)
 
 
 _OF_NO_RECORD = phrase(
