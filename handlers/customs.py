@@ -204,6 +204,8 @@ def what_counts(message: Message, work: Work) -> Reply:
     indicator = standard.indicator(message.slots.get("indicator", ""))
     required = f"标准里写的是{_required(indicator)}" if indicator and indicator.requirement else ""
     sentence = f"这样算不算，标准里没有细说，请问{whom.to_ask(message)}。{required}"
+    if message.says(Cue.VOLUNTEERING):
+        sentence += "\n算的话，说一句就能登记，如“上周六社区普法志愿服务2小时”。"
     quoted = quoting.quoted(message, work) if event is None or indicator is None else None
     return quoted if quoted is not None and quoted.card is None else Reply(sentence, aside=wording.IN_PRIVATE)
 

@@ -79,10 +79,10 @@ def _facts(message: Message, work: Work) -> BranchYear:
 
 def _verdict(now: Standing, wanted: int, *, detail: bool) -> list[str]:
     """Whether it can still be reached, and what bars it."""
-    lines = []
+    lines, cap = [], wanted
     for failed in now.vetoes:
         if wanted in failed.veto.applies_to_stars and failed.veto.cap_star < wanted:
-            lost = wording.listed(failed.failed)
+            lost, cap = wording.listed(failed.failed), min(cap, failed.veto.cap_star)
             what = f"（{lost}已扣分）" if lost and detail else ""
             lines.append(
                 f"一票否决：未达到“{failed.veto.name}”{what}，{_year(now)}最高评{wording.star(failed.veto.cap_star)}，"
@@ -91,9 +91,9 @@ def _verdict(now: Standing, wanted: int, *, detail: bool) -> list[str]:
     if now.not_applied:
         lines.append("申报已截止，本支部没有申报，按规定列为后进党支部。")
     elif now.applied is not None and now.standard.award_is_capped and now.applied < wanted:
-        lines.append(
-            f"{_year(now)}申报的是{wording.star(now.applied)}级，最高评{wording.star(now.applied)}。"
-        )
+        applied = wording.star(now.applied)
+        bound = f"没有否决也评不到{wording.star(wanted)}" if cap < now.applied else f"最高评{applied}"
+        lines.append(f"{_year(now)}申报的是{applied}级，{bound}。")
     needed = annual_needed(now.standard, wanted, now.quarters)
     least = next(band.min for band in now.standard.bands if band.star == wanted)
     if now.attainable < needed:

@@ -105,7 +105,7 @@ def on_leave(message: Message, work: Work) -> Reply:
     """
     so_far = (date(message.today.year, 1, 1), message.today) if message.says(Cue.EVER_ON_LEAVE) else None
     first, last = _of_the_next(message, work) or so_far or (message.today, message.today + AHEAD)
-    if asked_of_him := _asked_why(message, work):
+    if last >= message.today and (asked_of_him := _asked_why(message, work)):
         return _undecided(asked_of_him, wording.leave_and_whether_why, are_all=message.alone)
     if "name" in message.slots:
         asked = _request(message, work) if period_of(message) is None else None

@@ -76,6 +76,7 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
     note = f"这是{meeting.held_on.year}年的日子。要登记开过的会，请连到会情况一起说。" * is_far
     note += f"确认后代替原来的预告：{wording.line_of(before)}。" if differs and before else ""
     note += _beside_another(work, meeting, message.today) if before is None and message.alone else ""
+    note += _at_the_same_hour(message, work, meeting)
     note += _ALL_ARE_INVITED * (ALL_ARE_INVITED in message.slots or message.says(Cue.PICKS_WHO_IS_INVITED))
     if message.alone and not meeting.starts_at and message.particulars.names_a_part_of_the_day:
         hour = WHEN_IN_THE_EVENING if message.says(DeedCue.IN_THE_EVENING) else "九点"
@@ -94,6 +95,18 @@ def _beside_another(work: Work, meeting: Activity, today: date) -> str:
     return (
         f"{wording.day(near[0])}已经预告了一次，确认后两次都开。是改期的话，请回复“取消”，再说“{instead}”。"
     )
+
+
+def _at_the_same_hour(message: Message, work: Work, meeting: Activity) -> str:
+    """Two groups may meet at once. Who names the other meeting, or wants them held together, knows of it."""
+    others = [
+        _name(one)
+        for one in work.records.on_day(meeting.branch, meeting.held_on)
+        if one.state is State.PLANNED and one.starts_at and one.starts_at == meeting.starts_at
+        if one.event is not meeting.event
+    ]
+    is_news = others and not message.particulars.names(*others, "一起", "同时", "合并")
+    return f"同一时间已经预告了{wording.listed(others)}。" if is_news else ""
 
 
 def _announced(plan: Activity | None) -> str:

@@ -56,7 +56,9 @@ def send_back(message: Message, work: Work) -> Reply | Proposal | Question:
     with work.savepoint(keep=meant.certain):
         verification.send_back(work, message.house, message.sender, case, reason, message.at)
     if not meant.certain:
-        return which_problem.propose(message, case, "退回整改", (*_facts(case), ("要补", reason)))
+        return which_problem.propose(
+            message, case, "退回整改", (*_facts(case), ("要补", reason.removeprefix("要补") or reason))
+        )
     term = (
         f"期限不变，仍是{wording.day(problems.due(message.house, case))}；改期限由专职副书记决定。"
         if message.says(Cue.BY_A_DAY)

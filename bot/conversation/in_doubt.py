@@ -22,8 +22,8 @@ def offered(message: Message, understanding: Understanding, route: Route | None)
         return understanding
     if route.intent is Intent.OTHER:  # no button says it
         return Understanding((Reading(Intent.OTHER),))
-    if route.intent is Intent.HELP and route.about:  # what the bot does not do is no button
-        return understanding
+    if route.intent is Intent.HELP and (route.about or not understanding.readings[0].slots):
+        return understanding  # what the bot does, or does not do, is no button
     words = route.title if route.about else label(understanding.readings, message.today)
     return replace(
         understanding,

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot import wording
 from bot.chat import Document, Reply
 from bot.ground.archive import archived
 
@@ -17,7 +18,7 @@ def joined(replies: Sequence[Reply]) -> Reply:
     last = next((r for r in reversed(replies) if r.card), None)
     beside = [r.card.before if r is last and r.card else r.text for r in replies]
     return Reply(
-        text=_under_one_heading(_each_remark_once(told)) + hints,
+        text=_with_one_disclaimer(_under_one_heading(_each_remark_once(told))) + hints,
         card=replace(last.card, before="\n".join(filter(None, beside)) + hints)
         if last and last.card
         else None,
@@ -48,6 +49,12 @@ def _under_one_heading(texts: Sequence[str]) -> str:
         rest if at and rest and head == parts[at - 1][0] else f"{head}{colon}{rest}"
         for at, (head, colon, rest) in enumerate(parts)
     )
+
+
+def _with_one_disclaimer(text: str) -> str:
+    """Behind the last of the figures."""
+    line = f"\n{wording.DISCLAIMER}"
+    return text.replace(line, "", max(text.count(line) - 1, 0))
 
 
 def _one_file(documents: Sequence[Document]) -> Document | None:

@@ -157,7 +157,9 @@ def _handed_in_today(message: Message, said: Said, work: Work) -> Case | None:
         else []
     )
     step = named[0].steps[-1] if len(named) == 1 and named[0].steps else None
-    is_his = step is not None and step.by == message.sender.account and step.at.date() == message.today
+    is_his = (
+        step is not None and step.by == message.sender.account and message.at - step.at <= TAKEN_BACK_WITHIN
+    )
     return named[0] if is_his and step is not None and step.action in (Action.SUBMIT, Action.REPORT) else None
 
 

@@ -56,7 +56,8 @@ def needed_no_more(message: Message, alone: Understanding, said: Said, work: Wor
         kind = "will come then" if standing else "will come"
         return Understanding((Reading(Intent.OTHER, {"kind": kind}),)) if is_no_deed else None
     meant = [standing[at] for at in found.meant]
-    if has_come(said) and [one.start for one in meant] == [message.today]:
+    starts = [one.start for one in meant]
+    if has_come(said) and (starts == [message.today] or (found.is_open and message.today in starts)):
         return Understanding((Reading(Intent.CHECK_IN),))  # which withdraws it
     if plainly == {Intent.REVOKE} and (not found.by_name or _is_named_in(alone.readings[0], meant)):
         return None

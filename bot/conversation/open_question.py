@@ -24,7 +24,9 @@ def beside_a_card(message: Message, alone: Understanding, usual: Callable[[], Re
         return usual()
     with suppress(Unwanted), work.savepoint():
         first = tried(message, usual, work)
-        if first.waits == waiting.waits(card).readings:
+        if first.waits == waiting.waits(card).readings and not first.reply.text.startswith(
+            waiting.unchanged(card)
+        ):
             return first.reply
         raise Unwanted
     still = Reply(waiting.keeps_waiting(card))

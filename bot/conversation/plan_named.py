@@ -27,7 +27,7 @@ from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.intents import Asked, Choice, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, PERIOD
+from bot.language.marking.marks import DAY, ITEM, PERIOD
 from bot.language.marking.said import MOST_CHOICES, Said, reading
 from bot.language.slots.nudging import WORDS
 from bot.language.slots.telling import with_notice
@@ -254,12 +254,19 @@ def as_it_was_planned(message: Message, alone: Understanding, said: Said, work: 
     if replies.has_sent(shown) or (undoes and replies.has_logged(shown)):
         return None  # 撤回 is of those words, or of that record
     changed = _changed_last(message, said, work)
+    if undoes and (said.first(ITEM) or said.glance(Tense.FUTURE) not in (None, *_days_of(changed, work))):
+        return None  # 1号撤回 is of something else
     each = [_put_back(message, one, work, undoes=undoes) for one in changed]
     if undoes and any(each) and each[-1] is None and (new := changed[-1]).state is State.PLANNED:
         each[-1] = reading(
             Intent.CANCEL_MEETING, event=new.event.value, date=new.held_on, group=new.group
         )  # it took the other's place
     return Understanding(tuple(filter(None, each))) if each and each[-1] is not None else None
+
+
+def _days_of(plans: Sequence[Activity], work: Work) -> list[date]:
+    """As they are now, and as they were."""
+    return [one.held_on for plan in plans for one in (plan, work.own.plan_before(plan)) if one is not None]
 
 
 def _put_back(message: Message, now: Activity, work: Work, *, undoes: bool) -> Reading | None:

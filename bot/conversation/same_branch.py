@@ -131,7 +131,9 @@ def of_their_branch(message: Message, understanding: Understanding, work: Work) 
         return understanding
     readings = tuple(
         Reading(one.intent, {**one.slots, "branch": named})
-        if one.intent is not Intent.OTHER and one.slots.get("branch", own) in (own, ALL)
+        if one.intent is not Intent.OTHER
+        and one.slots.get("branch", own) in (own, ALL)
+        and "branches" not in one.slots
         else one
         for one in understanding.readings
     )

@@ -42,7 +42,7 @@ from bot.conversation.router import Message
 from bot.conversation.same_branch import of_his_own_branch, of_their_branch
 from bot.conversation.sequels import of_the_exchange
 from bot.conversation.signed_for import by_proxy, who_are_there
-from bot.conversation.spoken_of import of_what_was_shown, shown_before_the_notice
+from bot.conversation.spoken_of import of_what_was_shown, shown_before_the_notice, shown_last
 from bot.conversation.todays_meeting import (
     asks_which_of_today,
     of_today,
@@ -56,6 +56,7 @@ from bot.language.cards.card_matters import gives_topic
 from bot.language.cards.settling import tells_of_somebody, tells_who_was_there
 from bot.language.choice.kinds import is_talk
 from bot.language.choice.offering import SAY_YES, is_shown_anyway
+from bot.language.context.how_it_went import has_come_to_nothing
 from bot.language.context.of_last_week import stretch_of_a_leave
 from bot.language.context.referring import may_point_back, of_this_day
 from bot.language.context.replies import is_own_reminder
@@ -305,7 +306,7 @@ def takes_back(message: Message, work: Work) -> bool:
         and message.tap is None
         and not message.says(Cue.GIVES_UP_CHANGING)
         and (
-            last_own(message, work, JUST) is not None
+            (last_own(message, work, JUST) is not None and not has_come_to_nothing(shown_last(message, work)))
             or is_own_reminder(shown_before_the_notice(message, work))
         )
     )

@@ -17,6 +17,7 @@ from bot.domain import permissions
 from bot.domain.activity import Event, State
 from bot.domain.case import Stage
 from bot.language.cards import field_and_value
+from bot.language.cards.and_more import RUNS_ON
 from bot.language.cards.few_words import only_its_length
 from bot.language.cards.no_answer_yet import MAY_BE_ROUNDABOUT, bare_answer, is_the_reason
 from bot.language.context import (
@@ -33,6 +34,7 @@ from bot.language.context import (
 from bot.language.context.asked_for_him import MAY_BE_FOR_HIM, as_his_question
 from bot.language.context.bare_numbers import BEFORE_A_VERDICT, with_their_signs
 from bot.language.context.his_pause import MAY_BE_OF_A_PAUSE, of_his_pause
+from bot.language.context.how_it_went import is_a_card
 from bot.language.context.last_but_one import MAY_COUNT_BACK, counted_back
 from bot.language.context.place_on_the_list import BY_ITS_PLACE, with_its_name
 from bot.language.context.replies import is_a_verdict_given
@@ -58,6 +60,7 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
     if heard.sense.understanding.is_secret:
         return heard
     for way in (
+        _with_a_pause_behind_the_yes,
         _as_a_yes,
         _to_what_goes_out,
         _said_by_the_way,
@@ -92,6 +95,13 @@ def _as_if_said(words: str, heard: Heard, listener: Listener) -> Heard:
 def _shown_last(heard: Heard, work: Work) -> str:
     last = work.inbox.last_answer(str(heard.incoming.address), heard.incoming.at - FRESH)
     return last[0].text if last is not None else ""
+
+
+def _with_a_pause_behind_the_yes(heard: Heard, listener: Listener, work: Work) -> Heard:
+    runs_on = RUNS_ON.fullmatch(heard.text)
+    if runs_on is None or not is_a_card(_shown_last(heard, work)):
+        return heard
+    return _as_if_said(f"确认，{runs_on['rest']}", heard, listener)
 
 
 def _as_a_yes(heard: Heard, listener: Listener, work: Work) -> Heard:

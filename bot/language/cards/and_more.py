@@ -57,6 +57,12 @@ def has_more_to_settle(text: str) -> bool:
     return _MORE_TO_SETTLE.match(text.strip()) is not None
 
 
+RUNS_ON = phrase(
+    "确认(?!.*[吗么没？?])(?:[改登]完了?|完了|(?!一?下)(?=[^，。,]{2,12}也(?:批|同意|通过)))(?P<rest>[一-鿿].{3,})"
+)
+"""确认改完跟大家说一声: dictated, the yes has no pause behind it."""
+
+
 def yes_first(text: str) -> AndMore | None:
     """None where there is no yes, nothing behind it, or what is behind it takes it back."""
     found = _YES_FIRST.fullmatch(text.strip())

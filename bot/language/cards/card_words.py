@@ -42,7 +42,9 @@ _NOT_OF_IT = phrase("^[是咧呢]|(?<=...)(?:我(?:自己|来)?主?讲的?|[你�
 _NO_TOPIC = phrase(
     "^(?:待定|咋|怎么|不|没|错|写|改|加|再|还|和|与|跟|同|照|前|后)|一[致样]|不变|不对|[吗么？]$"
 )
-_ONE_MORE = phrase("(?:[，。 ]|再|后面|最后|末尾|给我|帮我)*[加补添](?:上|写)?一?句话?[：， ]*(.{2,60})")
+_ONE_MORE = phrase(
+    "(?:[，。 ]|再|还?要|后面|最后|末尾|给我|帮我)*[加补添](?:上|写)?一?句话?[：， ]*(.{2,60})"
+)
 
 
 _TELLS_MORE = phrase("[到来假席点]")
@@ -126,7 +128,9 @@ def what_is_left(said: Said, card: Reading) -> Values:
 
 def _one_more_sentence(said: Said, card: Reading) -> Values:
     more, slots = _ONE_MORE.fullmatch(said.words), card.slots
-    goes_out = slots.get("notify") or (card.intent is Intent.NOTIFY and slots.get("what") == "event")
+    goes_out = slots.get("notify") or (
+        card.intent is Intent.NOTIFY and slots.get("what") in ("event", "item")
+    )
     slot = WORDS if WORDS in slots else "note" if goes_out else ""
     if more is None or not slot:
         return {}
@@ -134,7 +138,7 @@ def _one_more_sentence(said: Said, card: Reading) -> Values:
 
 
 _CALLED = {
-    "note": "理由|原因|备注|说明|措施|意见",
+    "note": "理由|原因|备注|说明|措施|意见|要补的",
     "topic": "题目|主题|内容|名称|名字|专项|[学补]的",
     "text": "描述|表述",
 }

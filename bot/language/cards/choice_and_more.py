@@ -8,12 +8,15 @@ from bot.language.intents import NONE_OF_THESE, Intent, Reading, Waiting
 from bot.language.phrase import phrase
 
 ALL = "全部"
-_ONE = "(?:第[1-6一二三四五六][个条项]|最后一[个条项]|[0-9]{1,3}(?![0-9月日点天周个])号?)"
+_ONE = "(?:第[1-6一二三四五六][个条项]|最后一[个条项]|[0-9]{1,3}(?![0-9月日点天周个])号?|[一二三四五六](?=[、和跟 。]|$))"
 _POINTS = phrase(
-    f"(?:就|只[批要]?|选)?(?:(?P<each>{_ONE}(?:[、和跟]{_ONE})*)|(?P<end>[前后])(?P<many>[两三])[个条项]"
+    f"(?:就|只[批要]?|选)?(?:(?P<each>{_ONE}(?:(?:[、和跟]|(?=第)| (?=[1-6](?: |$))){_ONE})*)|(?P<end>[前后])(?P<many>[两三])[个条项]"
     "|(?P<all>(?:这?[两三][个条项]|俩|全)?都|全部))[，. ]?(?P<rest>.*)"
 )
 _BY_NAME = phrase("(?P<each>[^，。 0-9]{2,3})，(?P<rest>.+)")
+_BY_THEIR_NAMES = phrase(
+    "(?:就?是|就|只[批要有])?(?P<each>[^，。 和跟、]{2,3}?(?:[、和跟][^，。 和跟、]{2,3}?){1,5})(?:这?[两三四](?:个人?|位)|俩|的)?。?(?P<rest>)"
+)
 _THE_DEED = {
     Intent.APPROVE: "同意|批准?|准",
     Intent.REFUSE: "不同意|不批准?|驳回",
@@ -43,7 +46,7 @@ def may_point(text: str) -> bool:
 
 def pointed_at(words: str, question: Waiting) -> WithMoreWords | None:
     """None where he says nothing but one choice, or may be turning it down."""
-    found = _POINTS.fullmatch(words) or _BY_NAME.fullmatch(words)
+    found = _POINTS.fullmatch(words) or _BY_NAME.fullmatch(words) or _BY_THEIR_NAMES.fullmatch(words)
     labels = [one.label for one in question.choices]
     if found is None or len(labels) < 2 or NONE_OF_THESE.label in labels:
         return None
@@ -64,9 +67,10 @@ def _meant(found: re.Match[str], question: Waiting, labels: list[str]) -> list[s
         counted = re.search("[两俩三]", found["all"] or "")
         is_miscounted = counted is not None and (3 if counted[0] == "三" else 2) != len(each)
         return [] if is_miscounted else each[-many:] if found["end"] == "后" else each[:many]
-    if "all" not in found.groupdict():  # by a name
-        return [found["each"]] if found["each"] in each else []
-    places = [chosen(one, question) for one in re.split("[、和跟]", found["each"])]
+    if "all" not in found.groupdict():  # by their names
+        names = re.split("[、和跟]", found["each"])
+        return names if set(names) <= set(each) else []
+    places = [chosen(one, question) for one in re.findall(_ONE, found["each"])]
     meant = [labels[at] for at in places if at is not None]
     return [] if None in places else each if ALL in meant else meant
 

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from functools import reduce
 
+from bot.language.cards.card_words import new_words
 from bot.language.cards.meeting_changes import with_topic
 from bot.language.intents import Intent, Reading, Values
 from bot.language.marking.marks import BRANCH
@@ -164,6 +165,8 @@ _BEHIND_A_COLON = phrase("[^：，]{0,8}(?:改[成为]|就?写成?|换成)：(.{
 
 def _of_a_note(said: Said, before: Reading, now: Reading) -> Values:
     """Of a word for somebody, or a reminder of one's own; not where the rules have changed it."""
+    if before.intent is Intent.RETURN_ITEM and now == before:
+        return new_words(said, "note")
     slot = WORDS if WORDS in before.slots else "note" if before.slots.get("what") == "remind_me" else ""
     if not slot or now.slots.get(slot) != before.slots.get(slot):
         return {}

@@ -56,6 +56,7 @@ _WANTS_TO_SEE = phrase(
 """请提供各支部整改进展 is asked of us, and not of them."""
 _TELLS_WHY_AWAY = phrase(f"^{NAME}(?:[、和跟]?{NAME})*都?请假了?[， ]?都?{away.REASON}了?。?$")
 _WHETHER_DONE = phrase(f"{ITEM}(?:整改)?(?:完成|[改弄做][好完]|提?交)了(?:吗|没有?)[啊呀？]*")
+_WHETHER_RETURNED = phrase(f"{ITEM}[退打]回去了?(?:吗|没有?)[啊呀？]*")
 _IS_TO_BE_STRUCK = phrase(
     f"{ITEM}(?![^。]*(?:验收|销号|退回|延期|异议))[^。]*[，。 ](?:请予?|予以|现予)撤销。?"
 )
@@ -93,6 +94,8 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         weights = _as_one(Intent.LEAVE, Intent.QUERY_MISSING, weights)
     if _WHETHER_DONE.fullmatch(said.text):
         weights = _as_one(Intent.QUERY_ITEMS, Intent.SUBMIT_ITEM, weights)
+    if _WHETHER_RETURNED.fullmatch(said.text):
+        weights = _as_one(Intent.QUERY_ITEMS, Intent.RETURN_ITEM, weights)
     if said.speaker.roles and _IS_TO_BE_STRUCK.fullmatch(said.text):
         weights = _as_one(Intent.CANCEL_ITEM, Intent.REVOKE, weights)
     if is_to_whoever(said.text):
@@ -108,6 +111,8 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         weights = _as_one(
             Intent.LOG_MEETING, Intent.PLAN_MEETING, weights
         )  # without an hour nothing is announced
+    if _was_held_earlier_today(said):
+        weights = _as_one(Intent.LOG_MEETING, Intent.PLAN_MEETING, weights)
     if _only_sets_a_day(said):
         weights = _as_one(Intent.PLAN_MEETING, Intent.LOG_MEETING, weights)
     elif weights[Intent.LOG_MEETING] >= ENOUGH and _tells_who_came(said):
@@ -231,6 +236,17 @@ def _only_sets_a_day(said: Said) -> bool:
         return False
     day = said.glance(Tense.PAST)
     return day is not None and day > said.today
+
+
+_WAS_HELD_THEN = phrase(f"{DAY}?{PART}?{TIME}的?{EVENT}(?:已经)?[开上]了。?")
+
+
+def _was_held_earlier_today(said: Said) -> bool:
+    """上午10点支委会开了, said in the afternoon."""
+    hour = said.time() if _WAS_HELD_THEN.fullmatch(said.text) else None
+    return (
+        hour is not None and hour.at <= f"{said.at:%H:%M}" and said.glance(Tense.PAST) in (None, said.today)
+    )
 
 
 _HAS_BEEN = phrase(f"{DAY}已经?召?[开上]")

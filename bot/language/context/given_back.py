@@ -122,7 +122,9 @@ def given_and_wanted(said: Said) -> Iterator[tuple[Said, Said]]:
                 yield from [(said.part("，".join(given)), said.part("，".join(wanted)))] * is_wanted
 
 
-_SIGN_ME_IN = phrase("到.*[，。 ][给帮]我签(?:上|一下|个?到)[吧。]*$")
+_SIGN_ME_IN = phrase(
+    "(?:到|在[^，。]{0,4}[室厅场]).*[，。 ](?:麻烦|请)?[给帮]我签(?:上|一下|个?到)(?:[吧。]*$|，[^，。]{0,3}假)"
+)
 
 
 def has_come(said: Said) -> bool:

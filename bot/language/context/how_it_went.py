@@ -97,6 +97,11 @@ def finds_nothing(shown: str) -> bool:
     return shown.lstrip().startswith(("没有找到", "没有听懂", "这句没有听懂", "这个我不知道"))
 
 
+def has_come_to_nothing(shown: str) -> bool:
+    """Who says 算了 after such an answer gives up what he has tried, and not what he had recorded before."""
+    return is_at_a_loss(shown) or finds_nothing(shown) or is_withheld(shown) or shown.startswith("什么也没有")
+
+
 def only_guesses(shown: str) -> bool:
     return "您是想……？" in shown
 

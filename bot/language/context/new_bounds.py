@@ -21,6 +21,7 @@ _ASKS = phrase("[吗么呢？](?:$|[，。？])|是不是|有没有|几[点号]|
 _CAN_COME = phrase(f"，[^，。]{{0,4}}{EVENT}我?就?(?:能|可以)(?:赶回来|赶上|参加|[来去])了?。?$")
 """What follows from it, in a last clause."""
 _AT_WORK = phrase("^(?!.*[以之]后).*(?:上班|[到返在]岗|销假|回(?:院|单位|庭))")
+_COMES_BACK = phrase(f"{PART}?[就才]?(?:回来|出院)(?:$|[，。 ])")
 _FROM_TO = phrase(f"({DAY}|{NUMBER})[到至~-]({DAY})")
 _AS_IT_WAS = phrase("(?:由|原[定来先本]的?是?|不是)$")
 _CHANGES = phrase(
@@ -97,7 +98,7 @@ def day_he_can_come(said: Said) -> date | None:
 def bounds(said: Said) -> dict[Bound, Day]:
     """Of several days for one of them, that for which most speaks."""
     likely = sorted(
-        (weight, bound, at)
+        (weight, Bound.BACK if bound is Bound.FIRST and _COMES_BACK.match(said.text, at + 1) else bound, at)
         for at, bound, weight in cast.bounds(said)
         if not _AS_IT_WAS.search(said.text, 0, at)
     )

@@ -21,6 +21,8 @@ _OTHER_MATTERS = {
     Intent.LOG_TALK: phrase(f"{_BEGINS}(?:{_A_SERVICE}|自学)[^，。谈]{{0,4}}是"),
 }
 """As the subject of the sentence."""
+_THOSE_HOURS = phrase(f"那个?{LENGTH}(?=不对|[记写登]?错|应该|改)")
+"""上周那2小时不对: no leave is called by its hours."""
 _HIS_LENGTH = phrase(f"(?:不对，)?{NAME}(?:应该)?(?:是|改成){LENGTH}")
 
 
@@ -31,6 +33,8 @@ def is_of_another(said: Said, record: Reading, recorded_on: date) -> bool:
         return True
     points, entered = _POINTS_AT_A_DAY.search(said.text), reading(record.intent, date=recorded_on)
     if points is not None and not any(_is_on_it(said, points["old"], one) for one in (record, entered)):
+        return True
+    if record.intent is Intent.LEAVE and said.has(_THOSE_HOURS):
         return True
     others = _OTHER_MATTERS.get(record.intent)
     is_a_colleagues = record.intent is Intent.LOG_STUDY and said.has(_HIS_LENGTH)

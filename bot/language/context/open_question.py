@@ -4,7 +4,9 @@ from bot.language.marking.marks import ANY_MARK, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-_ASKS_FOR_SOMETHING = phrase("(?<![好十这那])几|多少|哪|谁|啥|什么|了没|有没有|列出|列一?下|给我看|生成|导出")
+_ASKS_FOR_SOMETHING = phrase(
+    "(?<![好十这那])几|多少|哪|谁|啥|什么|了没|有没有|如何(?=[^，。]*？)|列出|列一?下|给我看|生成|导出"
+)
 _MAY_BE_OF_THE_CARD = phrase(
     "^[对是好行嗯不别就]|确认|取消|算了|可以|同意|通过|退回|不[对是用要]|错|(?<![整没])改(?![完好不])|换|加|漏|去掉|删|另外|顺便|对了|先"
     f"|题目|内容|[讲学]的是|[甭别]记|地点|时间|主[题持讲]|期限|[应实]到|[都全]到|通知|一般|[较严]重|{NAME}[^哪谁几]*(?:[，。； ]|[来到在]了的)|(?:谁|哪个)说"

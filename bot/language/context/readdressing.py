@@ -46,6 +46,7 @@ _CHANGES = tuple(
     )
     for how, words in (
         ("swap", f"不是{_TO}?{_ONE}[， ]?而?是{_TO}?{_ONE}"),
+        ("swap", f"不是[跟和]{_ONE}[说讲][， ]?而?是(?:{_TO}|[跟和]){_ONE}(?:全体|[说讲])?"),
         ("swap", f"把?{_ONE}[改换][成为]{_ONE}"),
         ("only", f"(?:[只就光改]|应该){_TO}{_ONE}(?:就[行好])?"),
         (

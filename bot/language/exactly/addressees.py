@@ -39,7 +39,7 @@ _ALL_BUT_THESE = phrase(f"[以之]外的(?:其[他余]|各|所有)?(?:党?支部
 _EXCEPT = phrase("^除了?")
 _A_POST = phrase(_WHO_OF_THEM)
 _OF_EVERY_BRANCH = phrase(
-    f"(?:[0-9]{{2,3}}个党?支部的?|(?=(?:书记|{_POSTS})们))(?=书记|{_POSTS}){_WHO_OF_THEM}"
+    f"(?:这?[0-9]{{2,3}}个党?支部的?|(?=(?:书记|{_POSTS})们))(?=书记|{_POSTS}){_WHO_OF_THEM}"
 )
 _LEADERS = phrase("党?小?组长")
 _EVERYBODY = phrase("(?:[两三]个|各个?)党?小?组(?![长会织]|的?(?:组长|负责人))|其[他余]的?(?:党员|同志)")
@@ -106,7 +106,8 @@ def circle_at(words: str, at: int, said: Said) -> tuple[Values, int] | None:
     speaker = said.speaker
     if speaker.offices and (every := _EVERYBODY.match(words, at)):
         return {TO: "all"}, every.end()
-    if may_oversee(said) and (found := _of_the_organ(words, at, said)):
+    found = _of_the_organ(words, at, said) if speaker.roles else None
+    if found and (may_oversee(said) or not found[0]):  # the secretaries of all are never his own alone
         return found
     several = all_named(said.part(words[at : at + LONGEST])) if speaker.offices else []
     if several and several[0].place.start == 0:

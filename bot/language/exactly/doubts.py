@@ -68,7 +68,9 @@ def why_away(said: Said) -> Reading | None:
     if not _WHY_AWAY.search(said.words) or "我" in said.words:
         return None
     name = next((one.person.name for one in said.values(NAME) if one.person is not None), None)
-    return reading(Intent.QUERY_MISSING, duty="leave", name=name)
+    past = None if name else said.aside().span(Tense.PAST)
+    period = past if past is not None and past["to"] < str(said.today) else None
+    return reading(Intent.QUERY_MISSING, duty="leave", name=name, period=period)
 
 
 def about_leave(said: Said) -> Reading | None:

@@ -135,7 +135,7 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
     return None if has_its_way else Understanding((_with_its_occasion(said, whom, place, word),))
 
 
-_ARE_FOR_NOBODY = phrase("了|道(?![歉个声理谢])|(?:[嗯好行]，)?等我$|我?[打写说]错了$")
+_ARE_FOR_NOBODY = phrase("了|计(?![划算分])|道(?![歉个声理谢])|(?:[嗯好行]，)?等我$|我?[打写说]错了$")
 """The second half of a word that was cut in two (回话了, 知道); or all that is left is said to the bot."""
 _ONLY_A_PLAN = phrase(f"^(?:{DAY}|{PART}|{TIME})+召?开{EVENT}[， ](?:在|地点)[^，。 ]+[室厅庭]。?$")
 """The 党员 of 支部党员大会 are not spoken to."""

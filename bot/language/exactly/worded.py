@@ -188,8 +188,8 @@ def _note(said: Said, readings: Readings) -> Readings:
     one, *others = readings
     reminds = one.slots.get("what") == "remind_me"
     is_bare = one.intent is Intent.NOTIFY and not reminds and {"note", WORDS}.isdisjoint(one.slots)
-    if not others and is_bare and (told := _SUMMONS.search(said.words)):
-        return (_with(one, {"note": told["warning"] or f"请{told['summons']}"}),)
+    if is_bare and (told := _SUMMONS.search(said.words)) and (not others or told["warning"]):
+        return tuple(_with(each, {"note": told["warning"] or f"请{told['summons']}"}) for each in readings)
     if others or (one.intent is Intent.NOTIFY and (not reminds or "date" not in one.slots)):
         return readings
     note = from_first_to_last(said, free_words(said, Told.REMINDER if reminds else Told.ITEM, readings))
@@ -209,7 +209,7 @@ def _note(said: Said, readings: Readings) -> Readings:
 
 
 _SUMMONS = phrase(
-    "催[^。]*，(?:[让叫][他她](?P<summons>[^，。]{0,8}(?:办公室|来一趟|找我|回电话)[^，。]{0,8})|告知(?P<warning>[^，。]{6,30}))"
+    "催[^。]*，(?:[让叫][他她](?P<summons>[^，。]{0,8}(?:办公室|来一趟|找我|回电话)[^，。]{0,8})|(?:告知|告诉[他她]们?)(?P<warning>[^，。]{6,30}))"
 )
 _ONLY_TO_BE_REPORTED = phrase(
     "[那这][条个项](?:整改|问题)?(?:可以|能|给我|帮我)?(?:报|提交|销号)[^，。]{0,4}|(?:[报交]上去|提交)[吧了]*"
@@ -238,10 +238,17 @@ def _from_a_whole_word(said: Said, one: Reading, note: str) -> str:
         return denied[0] + note  # what lacks is not told by its name alone
     if note.startswith("开栏") and f"公{note}" in said.words:
         return f"公{note}"
+    if one.intent is Intent.SUBMIT_ITEM and (who := _who_did_it(said, note)):
+        return who + note  # else it reads as if the speaker had
     item = one.slots.get("item")
     named = str(item.get("text", "")) if isinstance(item, Mapping) else ""
     start, cut = said.words.find(named), said.words.find(note)
     return said.words[start:cut] + note if 0 <= start < cut < start + len(named) else note
+
+
+def _who_did_it(said: Said, note: str) -> str:
+    called = (said.marks.plain(one) for one in re.findall(NAME, said.text))
+    return next((one for one in called if one + note in said.words), "")
 
 
 def _with(one: Reading, told: Values) -> Reading:

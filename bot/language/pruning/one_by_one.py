@@ -84,7 +84,8 @@ def each_by_its_own_words(said: Said, as_said: Understanding, read: Read) -> Und
 def _asked_if_of_one(said: Said, as_said: Understanding, left: Sequence[OfOne]) -> Understanding | None:
     """Whatever the rest may say, no step is taken at once with one that is left aside."""
     theirs = [one for each in left for one in all_named(as_items(said.part(each.subject)))]
-    if as_said.asked is not None or not any(is_in(as_said.readings, one, said) for one in theirs):
+    steps = [one for one in as_said.readings if one.intent in STEPS]
+    if as_said.asked is not None or not any(is_in(steps, one, said) for one in theirs):
         return None
     return replace(as_said, asked=Asked(shall_i(as_said.readings[0])), stands=said.words, turned=True)
 

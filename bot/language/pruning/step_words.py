@@ -30,6 +30,7 @@ _NOT_NOW = (
 )
 _BEFORE, _LATER = phrase(_EARLIER), phrase(_NOT_NOW)
 IS_FRAMED = phrase(f"{_EARLIER}|{_NOT_NOW}")
+_SENDS_IT_BACK = phrase("(?<![不别先再])[让叫][他她]们?补[^，。]{1,12}再(?:提?交|报)")
 _WHETHER = phrase(r"(.)不\1|算不算")
 _WILL_NOT = phrase(
     "不(?:用|需要?|想)?(?:提?交|报|延|签|提?异议|申诉|申请|退)|没有?(?:异议|[改弄做整][完好改])|[没未][^，。]{0,3}[批验签]|[没未](?:[交报]|申请)"
@@ -57,6 +58,8 @@ def with_a_step(said: Said, one: OfOne) -> list[str]:
 
 def is_no_step(said: Said, clause: str, of: OfOne) -> bool:
     """It has been taken before, is for later, for somebody else, or not at all. A reason beside it frames nothing."""
+    if _SENDS_IT_BACK.search(clause):
+        return False
     *_, step = A_STEP.finditer(clause)
     rest = clause.replace(of.subject, "")
     is_denied = any(one.end() > step.start() for one in _WILL_NOT.finditer(clause))

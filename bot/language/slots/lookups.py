@@ -197,6 +197,10 @@ _STATES = (
 _OF_THE_COURT = phrase("全院|分支部|各支部|每个支部")
 
 
+MOST_ITEMS = 5
+"""1到3号提交了没有 is of each."""
+
+
 def list_of_items(said: Said) -> list[Reading]:
     """Which items, by number, by words or by their state."""
     numbers = numbered(said)
@@ -214,6 +218,7 @@ def list_of_items(said: Said) -> list[Reading]:
             Intent.QUERY_ITEMS,
             branch=ALL if everywhere else said.branch_name(),
             state=state,
-            item=numbers[0] if numbers else ({"text": words} if words else None),
+            item=item,
         )
+        for item in [*numbers[:MOST_ITEMS]] or [{"text": words} if words else None]
     ]

@@ -193,13 +193,14 @@ def _readings(
     slots = more(said)
     note = _note(said, found, told=intent is Intent.SUBMIT_ITEM)
     lacks = _WHAT_LACKS.search(_RIGHT_BEHIND.sub("，", said.text)) if intent is Intent.RETURN_ITEM else None
-    if lacks is not None and said.plain(lacks[1]) not in (note or ""):
-        note = "，".join(filter(None, [said.plain(lacks[1]), note]))
+    if lacks is not None and (lacking := said.plain(lacks[1] or lacks[2])) not in (note or ""):
+        note = "，".join(filter(None, [lacking, note]))
     return [reading(intent, item=item, **slots, note=note) for item in wanted or [None]]
 
 
 _WHAT_LACKS = phrase(
     f"{ITEM}(?:[、和]?{ITEM})*[的都也]?((?![^，。；]*(?:退|打回|通过))[^，。；\n]{{0,10}}(?:[差缺少没漏][^，。；\n]{{2,20}}|不[全齐][^，。；\n]{{0,20}}))"
+    f"|{ITEM}，?[让叫][他她]们?(补[^，。；\n]{{2,20}})"
 )
 """2号台账上还差两个人签名，先不过: the reason stands in the clause of the number."""
 

@@ -84,7 +84,8 @@ def _of_a_report(said: Said, first: Reading) -> Asked | None:
         return None
     head = said.part(re.split("[，。；\n ]", said.text)[0][:AT_ITS_HEAD])
     if (weekend := _AT_THE_WEEKEND.match(head.words)) is not None:
-        is_over = said.today.weekday() < SATURDAY and not _MEANS_TO.search(said.words)
+        is_the_last = said.today.weekday() < SATURDAY or weekend[1].startswith("上")
+        is_over = is_the_last and not _MEANS_TO.search(said.words)
         return _which_of_the_weekend(said, weekend[1]) if is_over else None
     of_a_time = re.match(f"[^{EVENT[1:-1]}]{{0,3}}{PERIOD}(?!的|{EVENT})", head.text) is not None
     period = head.aside().span(Tense.PAST) if of_a_time else None

@@ -55,6 +55,21 @@ EVERYDAY: tuple[tuple[Callable[[Person], object], str, str], ...] = (
         r"\g<when>学习几点",
     ),
     (an_officer, "(?:我们)?三会一课(?:都(?:完成|开)了[吗没]|落实得怎么样)", "我们还欠哪几个会"),
+    (
+        anybody,
+        f"(?:好的。)?(?:那个?)?{_A_MEETING}我(?:一个|这种|作为)?(?:普通党员)?是?(?:不用|不需要|可以不)(?:参加|去)的?吧?",
+        r"\g<what>我要参加吗",
+    ),
+    (
+        an_officer,
+        f"(?:{_A_MEETING}(?:改(?:时间|期|地点))?(?:的事)?)?(?:大家|同志们)都?(?:知道|晓得)了?[吗没]有?",
+        r"\g<what>通知大家了吗",
+    ),
+    (
+        an_officer,
+        f"{_A_DAY}[^，。]{{0,20}}(?:撞了?车?|冲突)了?(?:吗|没有?)?",
+        r"\g<when>有什么会",
+    ),
     # problems
     (an_officer, f"{_A_PROBLEM}(?:归谁管?|谁牵头)", r"\g<which>谁负责"),
     (an_officer, f"{_A_PROBLEM}还[有剩](?:几天|多久)", r"\g<which>什么时候到期"),

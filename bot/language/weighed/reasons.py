@@ -35,6 +35,9 @@ _AT_WORK = phrase("[院庭案]|当事人|[原被]告|领导|单位|专家|检查
 _AT_WORK_IN_A_HOSPITAL = phrase(
     "^(?!.*我[^，。去到]{0,3}[病疼痛烧]).*医院[^，。]{0,6}(?:笔录|[调取]病历|证据|当事人|慰问)"
 )
+_HURT_AT_WORK = phrase(
+    "(?:^|[，。 我天午])(?:开庭|出差|执行|送达|值[班庭]|押解|训练|下乡)(?:的?时候?|路上|途中)?(?:不小心)?(?:把[腰脚腿手]给?)?(?:[扭闪崴摔][了到伤]|受了?伤)"
+)
 _IS_NO_REASON = phrase(f"^(?:[待等一]|{NUMBER})会儿?的?|没有?庭(?=，但)")
 _CLAUSES = phrase("[，。；：！\n ]+")
 _NO_REASON = phrase(
@@ -49,6 +52,8 @@ def reason(said: Said) -> str | None:
     named = [why.value for why in _named(said)]
     if _HOLIDAY.search(said.words) or _ONLY_SOUNDS_LIKE_DUTY.search(said.words):
         return Reason.OTHER.value
+    if _HURT_AT_WORK.search(said.words):
+        return Reason.ILLNESS.value
     if named == [Reason.ILLNESS.value] and _AT_WORK_IN_A_HOSPITAL.search(said.words):
         return Reason.OFFICIAL_DUTY.value
     whole = shipped(TABLE).weighed(*of_reason(said))
