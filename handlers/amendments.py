@@ -49,6 +49,8 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
         )
     if message.says(Cue.THAT_TRAINING) and not {"event", "record"} & set(message.slots):
         return Reply(_OF_A_TRAINING)
+    if other.endswith("请假") and "minutes" in message.slots:
+        return Reply(_OF_WHICH_HOURS)
     if other:
         return Reply(_say_it_anew(other))
     if not {"event", "record", "date"} & set(message.slots) and has_logged_a_service(
@@ -224,6 +226,7 @@ _LISTS = {Presence.PRESENT: "names", Presence.ABSENT: "absent", Presence.LATE: "
 
 # ---------------------------------------------------------------------- the sentences
 
+_OF_WHICH_HOURS = "什么也没有改：不知道是哪一条的时长。请连日期和事项一起说，如“12月8日的自学改成2小时”。"
 _OF_A_SERVICE = (
     "什么也没有改。早先的志愿服务，改时长、加人的，请支委连日期再说一遍，如“12月8日张明志愿服务1小时”；"
     "其他的请机关党委办公室改台账后导入。"

@@ -51,7 +51,8 @@ def uphold(message: Message, work: Work) -> Reply | Proposal | Question:
     if not message.confirmed:
         objections.require_objection(meant.case)
         facts = which_problem.described(message, meant.case)
-        return which_problem.propose(message, meant.case, "采纳异议", facts, "问题随即作废，不再扣分。")
+        which = "问题" if message.alone else wording.item_number(meant.case.item.number)
+        return which_problem.propose(message, meant.case, "采纳异议", facts, f"{which}随即作废，不再扣分。")
     note = str(message.slots.get("note", ""))
     case = objections.uphold(work, message.house, message.sender, meant.case, note, message.at)
     return Reply(_reviewed(message, case), done="已复核")

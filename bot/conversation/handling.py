@@ -19,6 +19,7 @@ from bot.conversation import (
     whom,
 )
 from bot.conversation.alarms import each_reminder
+from bot.conversation.as_it_is_meant import as_it_is_meant, needs_all_its_words
 from bot.conversation.at_odds import at_odds
 from bot.conversation.away_longer import for_all_that_time, still_expected
 from bot.conversation.by_themselves import NOTED
@@ -31,6 +32,7 @@ from bot.conversation.each_its_verdict import of_each_request
 from bot.conversation.each_matter import as_usual, each_matter
 from bot.conversation.each_meeting import each_meeting_changed
 from bot.conversation.errands import with_a_stand_in
+from bot.conversation.every_change import onto_the_plan
 from bot.conversation.for_others import shown_first
 from bot.conversation.hearing import MustWrite
 from bot.conversation.in_full import point_by_point, sentence_by_sentence
@@ -97,7 +99,7 @@ def own_matter(
     with_words = () if understanding.turned else step_with_its_words(message, understanding, work)
     if understanding.stands and message.says(ProblemCue.PLEADS_FOR_TIME) and not understanding.turned:
         with_words = with_words or of_each_problem(message, understanding, work)  # that one is not left aside
-    if understanding.stands and not with_words and not last_look.needs_all_its_words(message):
+    if understanding.stands and not with_words and not needs_all_its_words(message):
         message = replace(message, text=understanding.stands, turned=understanding.turned)
     parts = (
         with_words
@@ -241,7 +243,7 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
     if len(choices) == 1:  # said of the one meeting that is planned
         whole = message.reader.read(choices[0].sentence, message.sender, message.at)
         if whole.asked is None or is_shown_anyway(whole):
-            return together(message, whole.readings, work)
+            return together(message, onto_the_plan(message, whole).readings, work)
         if whole.asked.lacks == "date":  # another clause has taken the day
             return together(message, tuple(map(shown_first, readings)), work)
     kept = tuple(_with_words(one, message.text) for one in asked.choices)
@@ -310,7 +312,7 @@ def _each(message: Message, readings: Sequence[Reading], *, confirmed: bool = Fa
 
 def _all_of(message: Message, matters: Sequence[Message], work: Work) -> Reply:
     """One thing at most waits [talk 20]: the card; without one the first question. What does not is said."""
-    matters = one_sitting.as_one([last_look.as_it_is_meant(one) for one in matters], work)
+    matters = one_sitting.as_one([as_it_is_meant(one) for one in matters], work)
     if whose := last_look.granted_and_refused(matters):
         return Reply(f"没有办：没听明白{whose}的假批还是不批。请回复“批准{whose}请假”或“不同意{whose}请假”。")
     answers = each_answered(matters, work)

@@ -109,6 +109,7 @@ class Heard(NamedTuple):
     text: str
     sense: Sense
     typed: str = ""  # where `text` is without its greeting and thanks, or in plainer words
+    is_pieced: bool = False  # something is left out on a guess: nothing of it is written without a card
 
 
 NO_SENSE = Sense(Understanding(()))
@@ -193,6 +194,7 @@ class Listener:
             tap=incoming.tap,
             attachment=incoming.attachment,
             quoted=incoming.quoted,
+            is_pieced=heard.is_pieced,
         )
 
     def as_typed(self, heard: Heard) -> Heard:

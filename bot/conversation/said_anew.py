@@ -247,6 +247,8 @@ def for_other_branches(
     deeds = [_without_branch(one) for one in waits.readings]
     if not all(one == deeds[0] and _is_at_a_branch(one) for one in deeds) or said.asks:
         return ()
+    if said.says(Cue.DICTATES):
+        return ()  # the 一 of 形式单一 is no branch
     if standing_apart.is_a_matter(alone, said) and alone.readings[0].intent is not deeds[0].intent:
         return ()
     if any("points" in one.slots or standing_apart.tells_a_fault(one) for one in alone.readings):

@@ -35,6 +35,7 @@ from bot.conversation.leave_again import (
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_leave import SOON
 from bot.conversation.own_record import last_own
+from bot.conversation.plan_named import to_come
 from bot.conversation.push_answered import of_the_push
 from bot.conversation.quoting import before_guessing
 from bot.conversation.record_put_right import corrected
@@ -43,6 +44,7 @@ from bot.conversation.same_branch import of_his_own_branch, of_their_branch
 from bot.conversation.sequels import of_the_exchange
 from bot.conversation.signed_for import by_proxy, who_are_there
 from bot.conversation.spoken_of import of_what_was_shown, shown_before_the_notice, shown_last
+from bot.conversation.term_granted import with_their_terms
 from bot.conversation.todays_meeting import (
     asks_which_of_today,
     of_today,
@@ -59,7 +61,7 @@ from bot.language.choice.offering import SAY_YES, is_shown_anyway
 from bot.language.context.how_it_went import has_come_to_nothing
 from bot.language.context.of_last_week import stretch_of_a_leave
 from bot.language.context.referring import may_point_back, of_this_day
-from bot.language.context.replies import is_own_reminder
+from bot.language.context.replies import has_sent, is_own_reminder
 from bot.language.context.short_way import speaks_for_itself
 from bot.language.exactly.doubts import about_leave, misses_oneself, of_his_own_mark
 from bot.language.exactly.gists import has_gist
@@ -100,7 +102,7 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     is_told = [one.slots.get("kind") for one in found.readings] == [NOTED]
     is_of_a_verdict = any(leave_ruled.INSTEAD_OF_RULING in one.slots for one in found.readings)
     if not (is_told or is_of_a_verdict) and not any(
-        _is_of_a_plan(one, message.today) or _is_of_a_service(one) for one in found.readings
+        _is_of_a_plan(one, message, work) or _is_of_a_service(one) for one in found.readings
     ):
         right = None if _asks_for_himself(message) else corrected(message, found, work)
         found = of_both(message, right, work) if right is not None else found
@@ -110,7 +112,7 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         return found
     pushed = None if asks_which_of_today(found, message.today) else of_the_push(message, found, work)
     found = by_who_came.as_reported(message, pushed or of_the_exchange(message, found, work) or found)
-    found = by_who_came.with_their_own_reasons(message, found, work)
+    found = with_their_terms(message, by_who_came.with_their_own_reasons(message, found, work))
     found = as_it_concerns_them(message, every_change.onto_the_plan(message, found), work)
     return (
         understanding
@@ -125,8 +127,14 @@ def _asks_for_himself(message: Message) -> bool:
     return any(one != message.sender for one in said.known()) and is_for_himself(said)
 
 
-def _is_of_a_plan(one: Reading, today: date) -> bool:
-    return one.intent in _OF_PLANS and "event" in one.slots and one.slots.get("date", "") >= str(today)
+def _is_of_a_plan(one: Reading, message: Message, work: Work) -> bool:
+    """By its day; or it is moved to a day to come, and one of its kind is planned."""
+    if one.intent not in _OF_PLANS or "event" not in one.slots:
+        return False
+    if "date" in one.slots:
+        return str(one.slots["date"]) >= str(message.today)
+    is_ahead = one.slots.get("to", "") > str(message.today)
+    return is_ahead and any(plan.event == one.slots["event"] for plan in to_come(message, work))
 
 
 def _is_of_a_service(one: Reading) -> bool:
@@ -305,10 +313,15 @@ def takes_back(message: Message, work: Work) -> bool:
         message.intent is Intent.CANCEL
         and message.tap is None
         and not message.says(Cue.GIVES_UP_CHANGING)
-        and (
-            (last_own(message, work, JUST) is not None and not has_come_to_nothing(shown_last(message, work)))
-            or is_own_reminder(shown_before_the_notice(message, work))
-        )
+        and (_has_just_recorded(message, work) or is_own_reminder(shown_before_the_notice(message, work)))
+    )
+
+
+def _has_just_recorded(message: Message, work: Work) -> bool:
+    """And has had nothing else done, or tried in vain, since."""
+    own = last_own(message, work, JUST)
+    return own is not None and not (
+        has_come_to_nothing(shown := shown_last(message, work)) or has_sent(shown)
     )
 
 

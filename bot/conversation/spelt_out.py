@@ -6,11 +6,12 @@ from datetime import date, timedelta
 from bot import wording
 from bot.affairs import problems
 from bot.affairs.study import is_study_day
-from bot.conversation import yes_by_name
+from bot.conversation import unanswered, yes_by_name
 from bot.conversation.by_themselves import noted
 from bot.conversation.hearing import Heard, Listener, Sense
 from bot.conversation.last_exchange import FRESH
 from bot.conversation.not_of_it import is_a_guess
+from bot.conversation.the_deed_alone import the_deed_alone
 from bot.conversation.waiting import waits
 from bot.conversation.while_asked import is_a_fresh_question
 from bot.domain import permissions
@@ -64,6 +65,7 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
         _as_a_yes,
         _to_what_goes_out,
         _said_by_the_way,
+        _to_a_guess_that_is_gone,
         _for_no_rule,
         _as_an_answer,
         _of_who_has_it,
@@ -82,6 +84,7 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
         _with_its_day,
         _of_the_whole_house,
         _of_his_exemption,
+        the_deed_alone,
     ):
         heard = way(heard, listener, work)
     return heard
@@ -137,6 +140,13 @@ def _said_by_the_way(heard: Heard, listener: Listener, work: Work) -> Heard:
     if talk is None or not talk.we_say:
         return _as_if_said(talk.stands_for if talk else "", heard, listener)
     return heard._replace(sense=Sense(noted(talk.we_say), only_asks=True))
+
+
+def _to_a_guess_that_is_gone(heard: Heard, _listener: Listener, work: Work) -> Heard:
+    is_gone = unanswered.picks_what_is_gone(heard.incoming, work)
+    return (
+        heard._replace(sense=Sense(noted(unanswered.NO_MORE_OFFERED), only_asks=True)) if is_gone else heard
+    )
 
 
 def _for_no_rule(heard: Heard, _listener: Listener, work: Work) -> Heard:

@@ -15,6 +15,7 @@ from bot.conversation import (
     repeating,
     whom,
 )
+from bot.conversation.as_it_is_meant import on_its_own_day
 from bot.conversation.beside_the_subject import by_its_subject, by_what_it_tells
 from bot.conversation.completing import INSTEAD
 from bot.conversation.never_the_speakers import for_whom_it_is_told, whose_card
@@ -65,7 +66,7 @@ def handled(message: Message, work: Work) -> Reply | Proposal | Question:
         message = replace(message, slots={**message.slots, "date": days[0].isoformat()})
         missing = needed.lacking(message.reading)
     if message.intent is Intent.LEAVE and route.knows and not (message.alone or message.confirmed):
-        message = last_look.on_its_own_day(message, route.knows(message, work))
+        message = on_its_own_day(message, route.knows(message, work))
     if missing is not None and not last_look.is_put_off(message, (reading,)):
         return Question(missing)
     if (

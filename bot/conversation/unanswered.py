@@ -1,14 +1,26 @@
 """Who leaves our question for another matter is heard as if nothing waited, and told what stays undone [decision 187]."""
 
-from bot.chat import Reply
+from bot.chat import Incoming, Reply
 from bot.conversation import in_pieces, last_exchange, not_of_it, waiting
 from bot.conversation.joining import joined
 from bot.conversation.router import Message
 from bot.language.cards.another_matter import is_another_matter
 from bot.language.choice.labels import named
+from bot.language.context.how_it_went import only_guesses
 from bot.language.intents import WRITES, Understanding
 from bot.store.pendings import Pending
 from bot.store.work import Work
+
+NO_MORE_OFFERED = "前面的选项已经放下了，那件事没有办。还要办的话，请再说一遍。"
+
+
+def picks_what_is_gone(incoming: Incoming, work: Work) -> bool:
+    """1, to a guess that another answer has followed. Elsewhere it only says that he has read it, and gets no answer."""
+    address = str(incoming.address)
+    if incoming.text != "1" or incoming.address.chat or work.pending.get(address):
+        return False
+    lately = [one for one, _ in work.inbox.answers(address, incoming.at - last_exchange.FRESH, 2)]
+    return len(lately) == 2 and only_guesses(lately[1].text) and not lately[0].done
 
 
 def is_left(pending: Pending, message: Message, alone: Understanding, work: Work) -> bool:

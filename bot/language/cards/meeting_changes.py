@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from datetime import date
 from typing import Any
 
 from bot.domain.activity import Event
@@ -20,6 +21,7 @@ from bot.language.slots.attendance import attendance
 from bot.language.slots.changes import by_his_name, came, played_a_part
 from bot.language.slots.headcount import REST
 from bot.language.slots.held import LONGEST
+from bot.language.slots.near_it import near
 from bot.language.slots.shares import with_shares
 from bot.language.slots.topics import take_topic
 
@@ -154,7 +156,7 @@ def _when_and_where(said: Said, before: Slots) -> Values:
     found: Values = {}
     of_it = said.part(_UNTIL_THEN.sub("", said.text))
     if of_it.first(DAY) is not None and (day := of_it.day(Tense.PAST)) is not None:
-        found["date"] = day.isoformat()
+        found["date"] = str(near(of_it, day, date.fromisoformat(before["date"])) if "date" in before else day)
     if (time := said.time()) is not None and not said.has(_CAME_THEN):
         found["time"] = time.at
     if (minutes := said.minutes()) is not None and minutes < LONGEST and "了半天" not in said.words:

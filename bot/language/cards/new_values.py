@@ -71,11 +71,14 @@ _TO_A_NUMBERED_ROOM = phrase("[挪换](?:到|去|在)?([1-9][0-9]{2})吧?。?$")
 """换312吧"""
 
 
+_AS_IT_WAS = phrase("(?:还是|还在|就是?)老地方")
 _CALLED = phrase("^(?![^，。]*(?:室|厅|楼)[^，。]*(?:不|占|没))地点(?:就是|：)")
 
 
 def new_place(said: Said, card: Slots) -> str | None:
     """三楼被占了，换到调解室: where it is moved to, else the first place that the card does not name."""
+    if _AS_IT_WAS.search(said.words):
+        return None
     if numbered := _TO_A_NUMBERED_ROOM.search(said.words):
         return numbered[1]
     moved = _ELSEWHERE.search(said.text)

@@ -64,6 +64,7 @@ _THE_SAME_PEOPLE = phrase(f"{EVENT}.*(?:(?:参加的?人员?|[，。 ]人)[都�
 _I_STUDIED = phrase(f"我学了{LENGTH}")
 _AS_HIS_OWN_STUDY = phrase(
     f"^(?!.*[补缺落假吗不？]).*[算记](?:个|作|成|{DAY}的)?自学|补{NUMBER}?[笔条记登录]+(?:{DAY}的)?自学"
+    f"|^(?!.*(?:[补缺落假吗不没？]|{EVENT}))我?{DAY}[早晚]?{PART}?自学了"
 )
 _COUNTS_AS_ABSENT = phrase("不能?算请假.*[记算]成?缺[席勤]")
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})

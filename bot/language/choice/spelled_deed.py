@@ -31,6 +31,8 @@ _WORDS = {intent: phrase(words) for intent, (words, _) in _IN_SO_MANY_WORDS.item
 
 def spelled_out_deeds(said: Said, read: Understanding) -> tuple[Reading, ...]:
     """All that he would be asked is whether he means them; nothing where that is in earnest doubt."""
+    if read.asked is not None and read.asked.text.endswith(SAY_YES) and _hides_something(read.readings):
+        return read.readings
     if read.asked is None or said.puts_a_question or asks_leave_to(said):
         return ()
     if for_others(said) or mood.held_back(said.words) or said.has(_MAY_NOT_BE):
@@ -41,6 +43,12 @@ def spelled_out_deeds(said: Said, read: Understanding) -> tuple[Reading, ...]:
         read.readings if only_whether else offered[0] if read.asked.text == WHICH and not offered[1:] else ()
     )
     return deeds if all(_is_spelled_out(said, one) for one in deeds) and _has_no_rivals(said, deeds) else ()
+
+
+def _hides_something(deeds: tuple[Reading, ...]) -> bool:
+    """需要登记谈心谈话吗 does not say with whom, nor that there are several: its yes would write them unseen."""
+    are_talks = all(one.intent is Intent.LOG_TALK and "names" in one.slots for one in deeds)
+    return are_talks and sum(len(one.slots["names"]) for one in deeds) > 1
 
 
 def _has_no_rivals(said: Said, deeds: tuple[Reading, ...]) -> bool:

@@ -112,6 +112,11 @@ def _without_its_day(said: Said, clause: str) -> tuple[str, date | None]:
     return clause, None
 
 
+def may_be_no_measure(words: str) -> bool:
+    """Whatever stood beside the name and the day; it has no word of doing."""
+    return bool(words) and not _IS_A_MEASURE.search(words)
+
+
 def _as_a_measure(said: Said, rest: str, *, is_behind_him: bool = False) -> str:
     """Behind whoever takes it, it needs no word of doing."""
     words = said.marks.plain(_EDGE.sub("", rest))

@@ -337,10 +337,13 @@ def names_only_the_right_day(said: Said) -> bool:
     )
 
 
-_COMES_THEN = phrase(f"(?<=[，。； ])(?:{DAY}|{NUMBER})(?:{EVENT}|[的我又])*(?:能|可以)(?:参加|[来去])")
+_COMES_THEN = phrase(
+    f"(?:(?<=[，。； ])|(?<=回来))(?:{DAY}|{NUMBER}|(?<=回来){EVENT})(?:{EVENT}|[的我又])*(?:能|可以)(?:参加|[来去])"
+)
 
 
 def day_he_comes(said: Said) -> date | None:
     """培训改到11号，8号能参加: not the day of what kept him."""
     found = _COMES_THEN.search(said.text)
-    return with_its_unmarked_day(said.part(found[0]), Intent.LEAVE).glance(Tense.FUTURE) if found else None
+    then = with_its_unmarked_day(said.aside().part(found[0]), Intent.LEAVE) if found else None
+    return then and (then.glance(Tense.FUTURE) or then.session_day(then.event(), Tense.FUTURE))

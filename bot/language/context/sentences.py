@@ -25,7 +25,7 @@ _PAUSE = "[，,。；;！!？?\n ~～✅]"
 _COUNTS = "[0-9一两二三四五六七八九十几那这的]+(?:[个位人名条项组次份本]|的)|的|那|俩|仨"
 _TURN = (
     f"(?<![天晚早])(?<!晚上)另外(?!{_COUNTS})还?有?(?:一?[个件]事儿?)?|(?<={_PAUSE})(?:[哎哦啊]?对了|至于|再就是|此外|再有|再一个|同时(?=告诉|通知)|另(?![一外有行]|{_COUNTS})"
-    "|还有(?:就是|一?[个件]事儿?|(?=[，,：:我咱])))|然后(?=[^，。]{2,10}(?:提醒|[喊叫])我)|(?<![你也想还就])(?:顺便|[顺捎]带着?)"
+    "|再(?=把[^，。]{2,16}(?:导出|发给?我))|还有(?:就是|一?[个件]事儿?|(?=[，,：:我咱])))|然后(?=[^，。]{2,10}(?:提醒|[喊叫])我)|(?<![你也想还就])(?:顺便|[顺捎]带着?)"
 )
 _SEAM = phrase(f"{_PAUSE}*(?P<turn>{_TURN})[，,：: ]*|[。；;！!？?\n]{_PAUSE}*")
 _A_LIST = phrase("1[.、．](?![0-9])")
@@ -271,7 +271,7 @@ def are_two_meetings(first: Sentence, second: Sentence) -> bool:
     """Each with its own kind and its own roll."""
     both = (*first.deeds, *second.deeds)
     are_whole = all(one.intent is _I.LOG_MEETING and "present" in one.slots for one in both)
-    return are_whole and len({one.slots.get("event") for one in both}) == len(both)
+    return are_whole and len({(one.slots.get("event"), one.slots.get("group")) for one in both}) == len(both)
 
 
 def _is_more_of_it(first: Sentence, second: Sentence) -> bool:
@@ -334,4 +334,11 @@ def has_lost_something(deeds: Sequence[Reading], usual: Sequence[Reading]) -> bo
         sum(len(str(one.slots.get(name) or "")) for one in each for name in _FREE_WORDS)
         for each in (deeds, usual)
     )
-    return is_better(deeds, usual, _FACTS) or whole >= own + SHORTEST
+    return is_better(deeds, usual, _FACTS) or whole >= own + SHORTEST or _lacks_a_topic(deeds, usual)
+
+
+def _lacks_a_topic(deeds: Sequence[Reading], usual: Sequence[Reading]) -> bool:
+    """Of several meetings that were held, each has had its own."""
+    held = [[one for one in each if one.intent is _I.LOG_MEETING] for each in (deeds, usual)]
+    with_one, without = (sum("topic" in one.slots for one in each) for each in held)
+    return len(held[0]) == len(held[1]) > 1 and with_one > without

@@ -67,7 +67,25 @@ def questions(said: Said, typed: str) -> list[str]:
         question or _in_its_own_words(one, shares_it=at > 0 and named[at - 1].is_coupled, wants_it=wants_it)
         for at, (one, question) in enumerate(zip(named, known, strict=True))
     ]
+    asked = [
+        _of_the_same(named[0].words, one.words) or question
+        for one, question in zip(named, asked, strict=True)
+    ]
     return list(dict.fromkeys(asked)) if all(asked) and len(set(asked)) > 1 else []
+
+
+_OF_HIMSELF, _WHO_WAS_AWAY = phrase("我(?!们)"), phrase(".*谁(?:没[来到去]|请假|缺)")
+_HOW_MANY_SERVICES, _WHETHER_MADE_UP = (
+    phrase("志愿服务.{0,3}几[回次个小].*"),
+    phrase("都?补学?了(?:没有?|吗)"),
+)
+
+
+def _of_the_same(first: str, words: str) -> str:
+    """A question that names nobody is of whom the first one was."""
+    if _OF_HIMSELF.match(first) and _HOW_MANY_SERVICES.fullmatch(words):
+        return f"我{words}"
+    return "还有谁没补学" if _WHO_WAS_AWAY.match(first) and _WHETHER_MADE_UP.fullmatch(words) else ""
 
 
 def one_question(words: str, by: Person) -> list[str]:

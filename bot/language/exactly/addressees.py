@@ -41,6 +41,7 @@ _A_POST = phrase(_WHO_OF_THEM)
 _OF_EVERY_BRANCH = phrase(
     f"(?:这?[0-9]{{2,3}}个党?支部的?|(?=(?:书记|{_POSTS})们))(?=书记|{_POSTS}){_WHO_OF_THEM}"
 )
+_OF_ALL_BRANCHES = phrase(f"(?:各|所有)党?支部的?(?:(?:书记|{_POSTS})[、和跟及])+$")
 _LEADERS = phrase("党?小?组长")
 _EVERYBODY = phrase("(?:[两三]个|各个?)党?小?组(?![长会织]|的?(?:组长|负责人))|其[他余]的?(?:党员|同志)")
 _THE_WHOLE_UNIT = phrase("全(?:院|机关|单位)的?(?:全体|所有)?党员(?:同志)?们?(?!大会)")
@@ -107,6 +108,9 @@ def circle_at(words: str, at: int, said: Said) -> tuple[Values, int] | None:
     if speaker.offices and (every := _EVERYBODY.match(words, at)):
         return {TO: "all"}, every.end()
     found = _of_the_organ(words, at, said) if speaker.roles else None
+    if not found and may_oversee(said) and _OF_ALL_BRANCHES.search(words, 0, at):
+        post = _A_POST.match(words, at)  # 各支部书记、组织委员、纪检委员: the last is not that of his own
+        found = (_post(post), post.end()) if post and post["post"] else None
     if found and (may_oversee(said) or not found[0]):  # the secretaries of all are never his own alone
         return found
     several = all_named(said.part(words[at : at + LONGEST])) if speaker.offices else []

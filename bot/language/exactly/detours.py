@@ -139,7 +139,7 @@ def _is_only_late(understanding: Understanding, said: Said) -> bool:
 
 
 _WAS_DONE = phrase("(?<!报)[了过完]|的[，。 ]|的$|已|[登记][一下上]|补[登记报]")
-_NOT_YET = phrase("还没去|预告|报了名?|准备|打算|计划")
+_NOT_YET = phrase("还没去|(?<!还|[需重主])要去|预告|报了名?|准备|打算|计划")
 
 
 _HAS_BEEN = phrase("[搞做干]了|忘[了记]+[报登记]")

@@ -74,7 +74,7 @@ def of_a_notice(said: Said, notice: Reading) -> Reading:
         slots["names"] = urged if set(urged).isdisjoint(slots["names"]) else slots["names"]
     if slots.get("what") in ("event", "check_in") and (missed := _IS_WAITED_FOR.fullmatch(said.text)):
         slots |= {"what": "check_in", "names": [one.name for one in said.part(missed[1]).known()] or None}
-    if said.speaker.roles and _THEIR_SECRETARIES.search(said.words):
+    if said.speaker.roles and (_THEIR_SECRETARIES.search(said.words) or _THEIR_OFFICERS.search(said.words)):
         slots["names"] = None  # not the speaker's own
     is_of_what_is_owed = {**slots, **more_exactly(said, slots)}.get("what") != "event"
     is_of_what_is_owed = is_of_what_is_owed or bool(said.speaker.roles and "branch" in slots)
@@ -93,6 +93,7 @@ def of_a_notice(said: Said, notice: Reading) -> Reading:
     )
 
 
+_THEIR_OFFICERS = phrase("的支部[^。]{0,8}(?:组织|宣传|纪检)委员")
 _URGES_SOMEBODY = phrase("(?<![^，。； ])(?![^，。； ]*[不别][用要]?催)[^，。； ]*催[^，。； ]*")
 _IS_WAITED_FOR = phrase(
     f"({NAME})(?:同志)?(?:怎么|咋|好像)?还?没(?:来|到|签到?)[呢啊]?[，。 ][^，。]{{0,4}}催[^，。]{{0,5}}。?"

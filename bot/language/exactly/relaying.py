@@ -68,6 +68,7 @@ _ONLY_ASKS = phrase(
 )
 """Words made of nothing else are the request, and not what is to be passed on."""
 _HAVE_HIM = phrase("(?:^|(?<=[，。 ]))(?:[让叫喊请]|要求?)[他她](?![们俩的])")
+_HIS_AT_FIRST = phrase("^[他她](?=的)")
 _HAVE_THEM = phrase("^[让叫喊请][他她][们俩]俩?(?!的)")
 _HAD_A_TALK = phrase(
     f"(?:^|我|{DAY})[跟和找同与][^。]{{0,8}}{NAME}[^。]{{0,16}}(?:[聊谈](?:了|过|心[，。])|说[了过])"
@@ -200,6 +201,7 @@ def without_asides(words: str) -> str:
 
 def to_him(words: str) -> str:
     """He is spoken to, and not of."""
+    words = _HIS_AT_FIRST.sub("您", words) if _HAVE_HIM.search(words) else words
     return _HAVE_THEM.sub("请你们", _HAVE_HIM.sub("请您", without_numbers(words)))
 
 

@@ -18,6 +18,7 @@ FARTHEST_COUNTED, FARTHEST_AHEAD = 62, 100
 A_WORKING_WEEK = 5
 NEARLY_A_YEAR = 300
 """A day that comes again only in so many days is the one that has just been, in whatever tense it is spoken of."""
+A_WEEK = 7
 
 
 class Tense(Enum):
@@ -166,6 +167,8 @@ class Day:
         months = [shifted_month(today, n) for n in range(-3, 4)]
         candidates = [_date(year, month, day) for year, month in months]
         fitting = [one for one in candidates if one is not None and one.isoweekday() == self.checked]
+        if at_hand := [one for one in fitting if abs(one - today).days < A_WEEK]:
+            return at_hand[0]  # 周六19号, on the 17th, is not of the last month that had such a day
         return _nearest(iter(fitting), today, tense) or _nearest(iter(candidates), today, tense)
 
 

@@ -215,7 +215,11 @@ def _aim(said: Said, kind: str, words: re.Pattern[str]) -> str | None:
     if done is not None:
         return done
     beside.sort(key=lambda clause: _WHERE.search(clause) is None)  # what was done, before any preamble
-    found = [*(one["t"] for one in named if one), *beside]
+    is_placed = kind == "volunteering" and any(_WHERE.search(one) for one in clauses if one not in beside)
+    found = [
+        *(one["t"] for one in named if one),
+        *(one for one in beside if not is_placed or _WHERE.search(one)),
+    ]
     within = [pattern.search(said.text) for pattern in (_HELPED, _DONE_THERE, _WHERE, _BEFORE_THE_KIND)]
     for candidate in [*found, *(one["t"] for one in within if one)]:
         text = _LED_IN.sub("", _BEHIND_IT.sub("", said.plain(_ORNAMENT.sub("", candidate))))
@@ -334,7 +338,7 @@ def talk(said: Said) -> list[Reading]:
     day = said.today if _is_of_just_now(said) else _done_on(said.part(at_last[0]) if at_last else said)
     if not people:
         said.ask(_with_whom())
-    his_own = "我" in _FOR_ME.sub("", said.text)
+    his_own = _HE_TOOK_PART.search(_FOR_ME.sub("", said.text)) is not None
     other = next((found for one in _BY_ANOTHER if not his_own and (found := one.search(said.text))), None)
     if other is not None and (led := said.who(other[1])) is not None and people and led != said.speaker:
         return [
@@ -351,7 +355,7 @@ def _is_of_just_now(said: Said) -> bool:
 
 
 _TALKED_TO = phrase(
-    f"(?:^|[，。 是]|{DAY}|{PART})({NAME})(?:{DAY}|{PART}|分别|又|也|刚|已经?)*(?:[跟找与]|和(?!{NAME}(?:{DAY}|{PART})*[都也各]))(?:{NAME}|[他她]们?)[^，。]*[谈聊]"
+    f"(?:^|[，。：； 是]|{DAY}|{PART})({NAME})(?:{DAY}|{PART}|分别|又|也|刚|已经?)*(?:[跟找与]|和(?!{NAME}(?:{DAY}|{PART})*[都也各]))(?:{NAME}|[他她]们?)[^，。]*[谈聊]"
 )
 """张书记分别和祁佳、郑一帆谈了心: the speaker was not there."""
 _WAS_TALKED_TO = phrase(
@@ -359,6 +363,10 @@ _WAS_TALKED_TO = phrase(
 )
 _IT_WAS_HE = phrase(f"[跟和找与]{NAME}(?:同志)?[谈聊][心话]?的人?是({NAME})")
 _BY_ANOTHER = (_TALKED_TO, _WAS_TALKED_TO, _IT_WAS_HE)
+_HE_TOOK_PART = phrase(
+    f"我[^，。]*(?:[在也谈聊陪找去]|参加|一[起块]|{NAME})|(?:[谈聊陪找跟和有带]|{NAME})[^，。]*我"
+)
+"""我说你写 puts him into no talk."""
 _FOR_ME = phrase(
     f"(?:[帮给替]|不是)我|我们|我来?(?:[代替帮给](?:[他她忙]|{NAME})?)(?:[录记登报])|[让叫托]我[录记登报]"
 )

@@ -1,0 +1,154 @@
+"""Before a deed goes to its handler, its values are held against its words: a term, a week, a room, a no [decision 53]."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
+
+from bot.conversation.router import Message
+from bot.domain.activity import Event
+from bot.language.context import plain_word
+from bot.language.context.framed_steps import under_its_heading
+from bot.language.context.his_pause import from_its_first_day
+from bot.language.context.left_to_work_out import is_left_to_work_out, likelier_day
+from bot.language.context.new_bounds import day_he_can_come
+from bot.language.context.of_last_week import day_meant
+from bot.language.context.qualified import may_only_be_meant
+from bot.language.context.swapping import swapped
+from bot.language.context.talk_of_others import as_it_was_held
+from bot.language.context.verdicts import reason, term_granted, term_instead
+from bot.language.context.wavering import is_denied, only_makes_sure
+from bot.language.exactly.whose_problem import OF_BRANCHES
+from bot.language.intents import SHOWN_FIRST, Intent
+from bot.language.marking.marks import DAY
+from bot.language.marking.said import Said, reading
+from bot.language.pruning.one_by_one import STEPS
+from bot.language.slots import places
+from bot.language.slots.rectification import more_workdays
+from bot.language.slots.telling import quietly
+from bot.language.text.normalise import clean
+
+_MORE_TIME = ("延期", "申请延期", "要延期", "延一下")
+"""These are no measures."""
+_THE_OTHER_WAY = {Intent.APPROVE: Intent.REFUSE, Intent.VERIFY_ITEM: Intent.RETURN_ITEM}
+
+
+def _from_its_term(message: Message) -> Message:
+    many = more_workdays(message.reader.marked(message.text, message.sender, message.at))
+    rest = {name: one for name, one in message.slots.items() if name not in ("until", "days")}
+    return replace(message, slots={**rest, "workdays": many}) if many else message
+
+
+def as_it_is_meant(message: Message) -> Message:
+    """1号难以通过, read as a yes: the no is shown. And a room goes by its name."""
+    if not message.confirmed and (unannounced := quietly(clean(message.text), message.reading)):
+        message = replace(message, slots=unannounced.slots)
+    if message.intent is Intent.EXTEND_ITEM and message.slots.keys() & {"until", "days"} and message.alone:
+        message = _from_its_term(message)
+    if message.intent is Intent.MOVE_MEETING and places.is_only_why(
+        str(message.slots.get("place", "")), message.text
+    ):
+        return replace(message, slots={name: one for name, one in message.slots.items() if name != "place"})
+    if (place := message.slots.get("place")) and (room := places.by_its_name(place)) != place:
+        return replace(message, slots={**message.slots, "place": room})
+    if (
+        message.intent is Intent.PLAN_ITEM
+        and "item" in message.slots
+        and only_makes_sure(clean(message.text))
+    ):
+        return replace(message, intent=Intent.QUERY_ITEMS, slots={"item": message.slots["item"]})
+    if message.confirmed or message.tap is not None:
+        return message
+    if (
+        message.intent in (Intent.LEAVE, Intent.LOG_STUDY)
+        and message.alone
+        and SHOWN_FIRST not in message.slots
+    ):
+        said = message.reader.marked(message.text, message.sender, message.at)
+        if day := likelier_day(said, message.reading):
+            return replace(message, slots={**message.slots, "date": str(day), SHOWN_FIRST: True})
+    if message.intent in STEPS and not message.answers:
+        said = message.reader.marked(message.text, message.sender, message.at)
+        message = replace(message, slots=under_its_heading(said, message.reading).slots)
+    if (
+        message.intent is Intent.PLAN_ITEM
+        and message.slots.get("note") in _MORE_TIME
+        and "due_on" in message.slots
+    ):
+        asked = {"item": message.slots.get("item"), "until": message.slots["due_on"], SHOWN_FIRST: True}
+        return replace(message, intent=Intent.EXTEND_ITEM, slots=reading(Intent.EXTEND_ITEM, **asked).slots)
+    if message.intent is Intent.REVOKE and message.alone and "date" not in message.slots:
+        day = day_he_can_come(message.reader.marked(message.text, message.sender, message.at))
+        return replace(message, slots={**message.slots, "date": str(day)}) if day else message
+    if message.intent is Intent.MUTE and not message.answers:
+        said = message.reader.marked(message.text, message.sender, message.at)
+        return replace(message, slots=from_its_first_day(said, message.reading).slots)
+    if message.intent is Intent.LOG_TALK and message.alone:
+        said = message.reader.marked(message.text, message.sender, message.at)
+        return replace(message, slots=as_it_was_held(said, message.reading).slots)
+    if message.intent in (Intent.LEAVE, Intent.MAKE_UP) and message.alone and not message.answers:
+        return _of_its_week(message)
+    if message.intent is Intent.REFUSE and message.alone and message.slots.get("what") == "extension":
+        return _for_less_time(message)
+    if message.intent not in _THE_OTHER_WAY:
+        return message
+    said = message.reader.marked(message.text, message.sender, message.at)
+    if not is_denied(said, message.reading):
+        return _with_its_term(message, said)
+    slots = {
+        name: message.slots[name]
+        for name in ("what", "item", "name", "date", OF_BRANCHES)
+        if name in message.slots
+    }
+    slots |= {"note": why} if "item" in slots and message.alone and (why := reason(said)) else {}
+    return replace(message, intent=_THE_OTHER_WAY[message.intent], slots={**slots, SHOWN_FIRST: True})
+
+
+def _of_its_week(message: Message) -> Message:
+    """A leave that is moved back is shown first."""
+    day = day_meant(message.reader.marked(message.text, message.sender, message.at), message.reading)
+    if day is None:
+        return message
+    is_shown = {SHOWN_FIRST: True} if message.intent is Intent.LEAVE else {}
+    return replace(message, slots={**message.slots, "date": str(day), **is_shown})
+
+
+def needs_all_its_words(message: Message) -> bool:
+    """Also those that the reader has left out: who takes whose place; behind a no, the shorter term or who is to decide; an aim."""
+    said = message.reader.whole(message.text, message.sender, message.at)
+    return is_left_to_work_out(said, message.reading) or bool(
+        swapped(said) or term_instead(said) or plain_word.is_for_another(said) or may_only_be_meant(said)
+    )
+
+
+def _for_less_time(refusal: Message) -> Message:
+    term = term_instead(refusal.reader.marked(refusal.text, refusal.sender, refusal.at))
+    slots = {name: one for name, one in refusal.slots.items() if name != "note"}
+    return (
+        replace(refusal, intent=Intent.APPROVE, slots={**slots, **term, SHOWN_FIRST: True})
+        if term
+        else refusal
+    )
+
+
+def _with_its_term(message: Message, said: Said) -> Message:
+    """More time is not granted as it was asked for where he names another day."""
+    has_none = message.slots.keys().isdisjoint(("until", "days", "workdays"))
+    term = (
+        term_granted(said) if has_none and message.alone and message.slots.get("what") == "extension" else {}
+    )
+    return replace(message, slots={**message.slots, **term, SHOWN_FIRST: True}) if term else message
+
+
+def on_its_own_day(leave: Message, planned: Sequence[date]) -> Message:
+    """明天的学习和支委会都请假, where the one 支委会 that is planned is on a later day. On any other day it is shown first."""
+    day = leave.slots.get("date")
+    if (
+        len(planned) != 1
+        or day in (None, str(planned[0]))
+        or leave.slots.get("event") in (None, Event.FRIDAY_STUDY)
+    ):
+        return leave
+    said = leave.reader.marked(leave.text, leave.sender, leave.at)
+    is_lent = len(list(said.values(DAY))) == 1 and said.event_code() != leave.slots["event"]
+    its_own = {"date": str(planned[0])} if is_lent and str(day) < str(planned[0]) else {}
+    return replace(leave, slots={**leave.slots, **its_own, SHOWN_FIRST: True})
