@@ -345,5 +345,7 @@ _COMES_THEN = phrase(
 def day_he_comes(said: Said) -> date | None:
     """培训改到11号，8号能参加: not the day of what kept him."""
     found = _COMES_THEN.search(said.text)
-    then = with_its_unmarked_day(said.aside().part(found[0]), Intent.LEAVE) if found else None
-    return then and (then.glance(Tense.FUTURE) or then.session_day(then.event(), Tense.FUTURE))
+    if found is None:
+        return None
+    then = with_its_unmarked_day(said.aside().part(found[0]), Intent.LEAVE)
+    return then.glance(Tense.FUTURE) or then.session_day(then.event(), Tense.FUTURE)

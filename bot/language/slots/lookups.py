@@ -2,6 +2,7 @@
 
 import re
 from datetime import timedelta
+from functools import partial
 
 from bot.domain.activity import Event
 from bot.domain.people import Role
@@ -213,12 +214,9 @@ def list_of_items(said: Said) -> list[Reading]:
         else next((code for code, pattern in _STATES if pattern.search(said.words)), None)
     )
     everywhere = _OF_THE_COURT.search(said.words) and said.first(BRANCH) is None
-    return [
-        reading(
-            Intent.QUERY_ITEMS,
-            branch=ALL if everywhere else said.branch_name(),
-            state=state,
-            item=item,
-        )
-        for item in [*numbers[:MOST_ITEMS]] or [{"text": words} if words else None]
+    listed = partial(
+        reading, Intent.QUERY_ITEMS, branch=ALL if everywhere else said.branch_name(), state=state
+    )
+    return [listed(item=one) for one in numbers[:MOST_ITEMS]] or [
+        listed(item={"text": words} if words else None)
     ]
