@@ -12,7 +12,7 @@ from bot.affairs.meetings import existing
 from bot.affairs.notices import opening
 from bot.affairs.study import is_study_day
 from bot.chat import Reply
-from bot.conversation import meanwhile, what_counts
+from bot.conversation import clashes, meanwhile, what_counts
 from bot.conversation.card_reworded import ALL_ARE_INVITED
 from bot.conversation.plan_named import BACK
 from bot.conversation.router import Audience, Message, Proposal, Router
@@ -36,7 +36,6 @@ _ALL_ARE_INVITED = "会议通知发给全部应到的同志，不能增减。要
 FAR_AHEAD = timedelta(days=150)
 """A day so far ahead may be meant of this year."""
 NOBODY_COMES_ANY_MORE = timedelta(hours=2)
-NEAR = timedelta(days=6)
 PLAN = "plan"
 """On a card: the record that it would move or call off."""
 
@@ -75,38 +74,14 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
     is_far = meeting.held_on.year > message.today.year and meeting.held_on > message.today + FAR_AHEAD
     note = f"这是{meeting.held_on.year}年的日子。要登记开过的会，请连到会情况一起说。" * is_far
     note += f"确认后代替原来的预告：{wording.line_of(before)}。" if differs and before else ""
-    note += _beside_another(work, meeting, message.today) if before is None and message.alone else ""
-    note += _at_the_same_hour(message, work, meeting)
+    note += clashes.beside_another(work, meeting, message.today) if before is None and message.alone else ""
+    note += clashes.at_the_same_hour(message, work, meeting)
     note += _ALL_ARE_INVITED * (ALL_ARE_INVITED in message.slots or message.says(Cue.PICKS_WHO_IS_INVITED))
     if message.alone and not meeting.starts_at and message.particulars.names_a_part_of_the_day:
         hour = WHEN_IN_THE_EVENING if message.says(DeedCue.IN_THE_EVENING) else "九点"
         note += f"只记了日期；要写上钟点请直接说，如“{hour}”。"
     facts = (*_facts(meeting), *_to_tell(message, work, meeting, before))
     return Proposal(f"预告{_name(meeting)}", facts, message.slots, note)
-
-
-def _beside_another(work: Work, meeting: Activity, today: date) -> str:
-    """Two of a kind within days are seldom meant."""
-    days = plans.planned_days(work, meeting.branch, meeting.event, today, meeting.group)
-    near = [one for one in days if abs(one - meeting.held_on) <= NEAR]
-    if not near or meeting.event is Event.FRIDAY_STUDY:
-        return ""
-    instead = f"{wording.day(near[0])}的{_name(meeting)}改到{wording.day(meeting.held_on)}"
-    return (
-        f"{wording.day(near[0])}已经预告了一次，确认后两次都开。是改期的话，请回复“取消”，再说“{instead}”。"
-    )
-
-
-def _at_the_same_hour(message: Message, work: Work, meeting: Activity) -> str:
-    """Two groups may meet at once. Who names the other meeting, or wants them held together, knows of it."""
-    others = [
-        _name(one)
-        for one in work.records.on_day(meeting.branch, meeting.held_on)
-        if one.state is State.PLANNED and one.starts_at and one.starts_at == meeting.starts_at
-        if one.event is not meeting.event
-    ]
-    is_news = others and not message.particulars.names(*others, "一起", "同时", "合并")
-    return f"同一时间已经预告了{wording.listed(others)}。" if is_news else ""
 
 
 def _announced(plan: Activity | None) -> str:

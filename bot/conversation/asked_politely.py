@@ -12,7 +12,7 @@ from bot.conversation.second_try import SecondTry, Tried
 from bot.language.choice.offering import SAY_YES
 from bot.language.context import how_it_went, replies
 from bot.language.context.as_a_question import as_questions, keeps_to_its_matter, names_a_thing
-from bot.language.context.would_you import as_a_plain_order
+from bot.language.context.would_you import as_a_plain_order, without_its_softening
 from bot.language.intents import WRITES, Intent
 from bot.language.text.normalise import clean
 
@@ -27,6 +27,16 @@ def _is_needed(usual: Tried) -> bool:
     is_a_notice = any(one.intent is Intent.NOTIFY for one in usual.waits)
     is_offered = replies.proposes(usual.reply.text) or usual.reply.text.endswith(SAY_YES)
     return not usual.wrote and usual.reply.document is None and (is_a_notice or not is_offered)
+
+
+def as_a_wish(message: Message, goes_on: AnswersAlone) -> list[SecondTry]:
+    """…，可以吗 may well be a question: only for when little would be made of it."""
+    wish = without_its_softening(clean(message.text)) if _is_for_us(message) else ""
+    return [SecondTry(_has_led_nowhere, lambda: goes_on(wish, is_pieced=True), _shows_it)] if wish else []
+
+
+def _has_led_nowhere(usual: Tried) -> bool:
+    return usual.is_poor or (not usual.wrote and how_it_went.has_no_answer(usual.reply.text))
 
 
 def _shows_it(second: Tried) -> bool:

@@ -39,12 +39,14 @@ def for_a_third(message: Message, alone: Understanding, said: Said, _work: Work)
 
 
 def _to_its_secretary(message: Message, said: Said) -> Errand | None:
-    """An inspector sends no notices to a branch, and reminds it of nothing; he may tell its secretary."""
+    """An inspector sends no notices to a branch, and reminds it of nothing; he may tell its secretary, or the officer whom he names."""
     only_inspects = (
         message.sender.roles == {Role.INSPECTOR}
         and message.intent is Intent.NOTIFY
         and message.slots.get("what") != "item"
     )
+    if only_inspects and not message.slots.get(WORDS) and (errand := errands.to_an_officer(said)):
+        return errand
     branch, words = (errands.to_a_branch(said) if only_inspects else None) or ("", "")
     whom = (
         message.roster.secretary(branch, message.today) if branch not in ("", message.sender.branch) else None

@@ -14,6 +14,7 @@ from bot.language.context import replies
 from bot.language.context.given_back import (
     GivenBack,
     can_only_come,
+    day_within,
     given_and_wanted,
     given_back,
     has_come,
@@ -62,7 +63,7 @@ def needed_no_more(message: Message, alone: Understanding, said: Said, work: Wor
     if plainly == {Intent.REVOKE} and (not found.by_name or _is_named_in(alone.readings[0], meant)):
         return None
     if any(one.start < one.end for one in meant) and found.clause.span(Tense.FUTURE):
-        return _a_day_of_it(found) if plainly != {Intent.REVOKE} else None
+        return _a_day_of_it(found, meant) if plainly != {Intent.REVOKE} else None
     if not found.is_open:
         return Understanding((taking_back(_as_records(message, meant)),))
     choices = tuple(
@@ -134,8 +135,8 @@ def _is_named_in(told: Reading, meant: Sequence[Leave]) -> bool:
     )
 
 
-def _a_day_of_it(found: GivenBack) -> Understanding | None:
-    on = found.clause.glance(Tense.FUTURE) if len(found.meant) == 1 else None
+def _a_day_of_it(found: GivenBack, meant: Sequence[Leave]) -> Understanding | None:
+    on = day_within(found.clause, meant[0].start, meant[0].end) if len(meant) == 1 else None
     return Understanding((Reading(Intent.OTHER, {"kind": "can come", "date": str(on)}),)) if on else None
 
 

@@ -6,27 +6,34 @@ from bot import wording
 from bot.affairs import leave
 from bot.conversation.router import Message, Proposal
 from bot.domain.activity import Leave
+from bot.language.context.given_back import end_of_the_stretch
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
+from bot.language.marking.deed_cues import DeedCue
+from bot.language.marking.said import Said
 from bot.store.entry import OwnRecord
 
 
 def shown(message: Message, one: Leave, on: date) -> Proposal | None:
     """None where the day is none of this leave, or the only one. A day that is named never takes the others with it unasked."""
-    of_several = message.says(Cue.ALL_ITS_DAYS) or message.says(Cue.SOME_DAYS)  # which of them is not guessed
-    if of_several and one.start < one.end:
+    said = message.reader.marked(message.said, message.sender, message.at).aside()
+    until = end_of_the_stretch(said, on) if one.start <= on <= one.end else None
+    of_several = message.says(Cue.ALL_ITS_DAYS) or (message.says(Cue.SOME_DAYS) and until is None)
+    if of_several and one.start < one.end:  # which of them is not guessed
         return whole(one, on)
     if not one.start <= on <= one.end:
         return None
-    last = _last_day(message, one, on)
+    last = min(until, one.end) if until else _last_day(message, said, one, on)
     if not (rest := left(one, on, last)):
         return None
     return Proposal(
         f"撤回{wording.days(on, last)}的请假",
         (("仍然请假", rest),),
         {"date": on.isoformat(), "until": last.isoformat()},
-        "整段都不请了，请说“全撤”。",
+        "一次撤一天，另一天请再说一次。"
+        if message.says(DeedCue.ONE_DAY_AND_ANOTHER)
+        else "整段都不请了，请说“全撤”。",
         intent=Intent.REVOKE,
         correctable=False,
     )
@@ -38,13 +45,13 @@ def back_early(message: Message, one: Leave, last: OwnRecord | None) -> date | N
     return message.today if one.start < message.today and one.state == "pending" and not is_fresh else None
 
 
-def _last_day(message: Message, one: Leave, on: date) -> date:
+def _last_day(message: Message, said: Said, one: Leave, on: date) -> date:
     is_back = "date" not in message.slots or (
         one.start < on == message.today and message.says(Cue.BACK_FROM_LEAVE)
     )
     if is_back or message.says(Cue.FROM_THEN_ON):
         return one.end
-    span = message.reader.marked(message.said, message.sender, message.at).aside().span(Tense.FUTURE)
+    span = None if message.says(DeedCue.ONE_DAY_AND_ANOTHER) else said.span(Tense.FUTURE)
     return min(date.fromisoformat(span["to"]), one.end) if span and span["from"] == str(on) else on
 
 

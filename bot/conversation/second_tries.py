@@ -53,6 +53,7 @@ def second_tries(
         *matter_in_hand.as_weighed(message, alone, work),
         *task_given.to_be_told(message, work),
         *card_untouched.second_try(message, waits, goes_on, work),
+        *(asked_politely.as_a_wish(message, goes_on) if waits is None else ()),
         *(about_it.second_tries(message, goes_on, work) if waits is None else ()),
         *(asked_politely.as_a_question(message, goes_on) if waits is None else ()),
     ]

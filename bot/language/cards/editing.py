@@ -14,7 +14,7 @@ from bot.language.cards.edits import IN_WORDS, NO_REASON, Alternative, Scene
 from bot.language.cards.mentions import TAKES, Mention
 from bot.language.intents import PEOPLE, Intent, Reading, Slots, Values, Waiting
 from bot.language.marking import away
-from bot.language.marking.marks import NUMBER
+from bot.language.marking.marks import NAME, NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.changes import played_a_part
@@ -124,12 +124,15 @@ def _with_its_people(scene: Scene) -> Values:
             part = roll.THERE
         if part == "names" and one.value == scene.said.speaker.name:
             continue
+        if part == "names" != was and scene.shown.intent is Intent.NOTIFY and scene.said.has(_NOT_TO_HIM):
+            continue
         why = _why(scene, one, roll.reason_of(scene.rules, one.value)) if part == "leave" else None
         now = roll.put(now, one.value, part, why)
     with_nobody = scene.shown.intent is Intent.LOG_TALK and not now.get("names")
     return dict(scene.rules) if with_nobody else now
 
 
+_NOT_TO_HIM = phrase(f"(?:不[用要必]?|别)再?(?:通知|发给?|告诉|提醒){NAME}")
 _HE = phrase("(?<!其)[他她]")
 
 

@@ -201,6 +201,16 @@ def is_in_so_many_words(text: str) -> bool:
     return _OUTRIGHT.fullmatch(text) is not None
 
 
+_TAKE_IT_DOWN = phrase("(?:那?就|请|麻烦|[你您]|[帮给替]我|帮忙)+(?:登记|记录?|录入?|提交)一下[吧啊哈。]*")
+
+
+def only_orders_it(said: Said, waiting: Waiting) -> bool:
+    """帮我登记一下, to a card that would record something."""
+    records = all(_ITS_OWN_WORD.get(one.intent) != _STOPPED for one in waiting.readings)
+    is_a_card = not (waiting.fills or waiting.choices or waiting.name_into)
+    return records and is_a_card and _TAKE_IT_DOWN.fullmatch(said.words) is not None
+
+
 def only_acknowledges(words: str) -> bool:
     """好, 嗯, 行吧: that is said to any answer."""
     return _ACKNOWLEDGES.fullmatch(words) is not None

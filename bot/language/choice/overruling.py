@@ -9,7 +9,7 @@ from bot.language.cards.choosing import wanted
 from bot.language.cards.in_its_word import is_to_be_said_anew, leaves_it_to_us, turns_it_down
 from bot.language.cards.no_yes import holds_back, is_no_yes
 from bot.language.cards.plain_answers import plainly, wants_time
-from bot.language.cards.plain_yes import is_a_plain_yes
+from bot.language.cards.plain_yes import is_a_plain_yes, only_orders_it
 from bot.language.cards.reservations import tells_what_lacks
 from bot.language.cards.settling import settles
 from bot.language.choice.may_i import gives_an_order
@@ -54,7 +54,7 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
             return Settles.CONFIRM
         case Settles.ASIDE if _begins_with_a_value(whole, waiting):
             return Settles.AMEND
-        case Settles.NEW | Settles.ASIDE if _insists(whole, alone, waiting):
+        case Settles.NEW | Settles.ASIDE if _insists(whole, alone, waiting) or only_orders_it(whole, waiting):
             return Settles.CONFIRM
         case Settles.NEW | Settles.ASIDE if wants_time(said):
             return Settles.ASIDE

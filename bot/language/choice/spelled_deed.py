@@ -26,6 +26,7 @@ _IN_SO_MANY_WORDS: Mapping[Intent, tuple[str, tuple[str, ...]]] = {
 """Its words, and the values of which it needs one."""
 _TO_BE_WORKED_OUT = phrase(f"{PERIOD}|{NUMBER}、|那(?:俩|{NUMBER})")
 _MAY_NOT_BE = phrase("不[确一]定|说不[准好]|没定|再请|再说")
+_NOT_ASKED = ("minutes", "until", "days")
 _WORDS = {intent: phrase(words) for intent, (words, _) in _IN_SO_MANY_WORDS.items()}
 
 
@@ -46,7 +47,9 @@ def spelled_out_deeds(said: Said, read: Understanding) -> tuple[Reading, ...]:
 
 
 def _hides_something(deeds: tuple[Reading, ...]) -> bool:
-    """需要登记谈心谈话吗 does not say with whom, nor that there are several: its yes would write them unseen."""
+    """需要登记谈心谈话吗 does not say with whom, nor 需要撤回请假或登记吗 what: a yes would write it unseen [decision 227]."""
+    if all(one.intent is Intent.REVOKE or not one.slots.keys().isdisjoint(_NOT_ASKED) for one in deeds):
+        return True
     are_talks = all(one.intent is Intent.LOG_TALK and "names" in one.slots for one in deeds)
     return are_talks and sum(len(one.slots["names"]) for one in deeds) > 1
 

@@ -14,7 +14,7 @@ from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, PERIOD, T
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-IT = "它"
+IT, A_NOUN = "它", 3
 _HIMSELF = "(?<![帮替跟和问])(?:我(?![们的])(?:自己个?|本人|亲自|自个儿?)?|本人)"
 SOMEBODY = f"(?:{NAME}|{_HIMSELF})"
 _GIVES = "(?:责任人|负责人)[是为：]?|安排|指定|辛苦|麻烦|拜托|[交分派]给?|[换改][成为由请]?|(?<![发转])给|[由归让叫喊请找]"
@@ -113,8 +113,8 @@ def _without_its_day(said: Said, clause: str) -> tuple[str, date | None]:
 
 
 def may_be_no_measure(words: str) -> bool:
-    """Whatever stood beside the name and the day; it has no word of doing."""
-    return bool(words) and not _IS_A_MEASURE.search(words)
+    """Whatever stood beside the name and the day; it has no word of doing. So few characters only name the problem."""
+    return len(words) > A_NOUN and not _IS_A_MEASURE.search(words)
 
 
 def _as_a_measure(said: Said, rest: str, *, is_behind_him: bool = False) -> str:

@@ -95,7 +95,7 @@ def wants_a_word(said: Said) -> Errand | None:
 
 
 _TO_A_BRANCH = phrase(
-    f"(?:[跟和给](?P<spoken>{BRANCH})[说讲]{_ONCE}|(?:通知|告诉){_ONCE}(?P<told>{BRANCH}){_ONCE})[，： ]*(?P<words>(?!{NAME}|书记|[和跟、声下]|一|{NUMBER}[声下])(?!.*(?:{ITEM}|问题|退回|通过)).{{4,60}})"
+    f"(?:[跟和给](?P<spoken>{BRANCH})[说讲]{_ONCE}|(?:通知|告诉){_ONCE}(?P<told>{BRANCH}){_ONCE})[，： ]*(?P<words>(?!的?{NAME}|书记|[和跟、声下]|一|{NUMBER}[声下])(?!.*(?:{ITEM}|问题|退回|通过)).{{4,60}})"
 )
 
 
@@ -105,6 +105,18 @@ def to_a_branch(said: Said) -> tuple[str, str] | None:
     if found is None:
         return None
     return said.marks.value(found["spoken"] or found["told"]), without_numbers(said.plain(found["words"]))
+
+
+_TO_AN_OFFICER = phrase(
+    f"(?:[跟和给]|通知|告诉)(?:{BRANCH}的?|第?{NUMBER})(?P<who>{NAME})(?:[说讲]{_ONCE})?[，： ]*(?P<words>(?![和跟、说讲发])(?!.*(?:{ITEM}|问题|退回|通过)).{{4,60}})"
+)
+
+
+def to_an_officer(said: Said) -> Errand | None:
+    """跟三支部纪检委员说一声我明天过去"""
+    found = _TO_AN_OFFICER.fullmatch(said.text) if not said.asks else None
+    whom = said.part(found["who"]).known() if found else []
+    return Errand(whom[0], without_numbers(said.plain(found["words"]))) if found and whom else None
 
 
 def to_be_told(said: Said) -> Errand | None:

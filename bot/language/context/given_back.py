@@ -6,6 +6,7 @@ One clause says so. The others may say which stays, or tell the story by which i
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from datetime import date
 
 from bot.domain.activity import Event
 from bot.language.context.plainly import CLAUSE
@@ -14,6 +15,7 @@ from bot.language.marking import away
 from bot.language.marking.items import as_days
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said
+from bot.language.marking.which_day import day_meant
 from bot.language.phrase import phrase
 
 LONGEST = 60
@@ -125,6 +127,25 @@ def given_and_wanted(said: Said) -> Iterator[tuple[Said, Said]]:
 _SIGN_ME_IN = phrase(
     "(?:到|在[^，。]{0,4}[室厅场]).*[，。 ](?:麻烦|请)?[给帮]我签(?:上|一下|个?到)(?:[吧。]*$|，[^，。]{0,3}假)"
 )
+
+
+def day_within(said: Said, first: date, last: date) -> date | None:
+    """A bare 20号, said of a leave in January, is the 20th of January."""
+    named = day_meant(said.text, said.marks)
+    on = named and named.not_before(max(first, said.today), said.today, said.calendar)
+    return on if on and first <= on <= last else None
+
+
+_FROM_TO = phrase(f"{DAY}[到至]({DAY})")
+
+
+def end_of_the_stretch(said: Said, first: date) -> date | None:
+    """1月16号到31号, where no other days are named."""
+    found = _FROM_TO.search(as_days(said).text)
+    is_all = found is not None and len(re.findall(DAY, found.string)) == len(re.findall(DAY, found[0]))
+    return (
+        said.marks.value(found[1]).not_before(first, said.today, said.calendar) if found and is_all else None
+    )
 
 
 def has_come(said: Said) -> bool:

@@ -39,7 +39,7 @@ _WAYS = {
             f"(?:别|不[用要])再?给{_WHO}发",
             f"^{_WHO}{_BETWEEN}休?(?:{away.REASON}|.假)了?[， ]",
         ),
-        Intent.REVOKE: (f"(?:^|把|撤[回销掉]){_WHO}{_BETWEEN}(?:(?<=的)请?假|不请假了)",),
+        Intent.REVOKE: (f"{_WHO}{_BETWEEN}(?:(?<=的)请?假|不请假了|销假)",),
     }.items()
 }
 PRONOUNS = ("他", "她")

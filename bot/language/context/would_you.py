@@ -1,6 +1,7 @@
 """能帮我把高翔的假批了吗; 跟所有支部说一下，……: an order that is put politely, in the words of a plain one [decision 194]."""
 
 from bot.language.phrase import phrase
+from bot.language.text.courtesy import without_courtesy
 
 LONGEST = 160
 _FOR_ME = "(?:麻烦[你您]?)?(?:[帮替给]我|帮忙)"
@@ -22,6 +23,27 @@ _NOTICES = (
     ),
 )
 MAY_BE_POLITE = phrase(f"(?:能|可[以否]).*(?:我|忙|{_SAID_TO_US})|{_BRANCHES}|{_MEMBERS}")
+
+
+_WILL_IT_DO = "(?:可以|阔以|行|好|成|中|要得|ok|OK|方便)"
+_SOFT_HEAD = phrase(
+    "(?:(?:请问|你看看?|那么?)，?)?(?:能不能|能否|可否|可不可以|是不是可以|要不(?:然|还是))(?:麻烦[你您]?)?(?:[帮替给]我)?|方便的话[^，。]{0,7}，"
+)
+_SOFT_TAIL = phrase(
+    f"(?:[，。 ]?(?:[你您](?:看|瞅){{1,2}}|这样)?能?{_WILL_IT_DO}(?:[吗嘛么伐]|不{_WILL_IT_DO}?)"
+    "|[，。 ](?:应该)?没问题吧|[，。 ]不知道?(?:方不方便|行不行|可不可以)|[，。 ](?:能不能|能|可以|麻烦你?)(?:帮我|帮忙|给我?)[改弄办撤]一?下[吗不么]?)"
+    "[啊呀？?。]*$"
+)
+
+
+def without_its_softening(words: str) -> str:
+    """能不能改成2小时; 撤了，可以吗. Empty where it has none. Whether it is an order at all, these words do not tell."""
+    if len(words) > LONGEST or _WANTS_TO_KNOW.search(words):
+        return ""
+    words = without_courtesy(words)
+    head = _SOFT_HEAD.match(words)
+    plain = _SOFT_TAIL.sub("", words[head.end() :].rstrip("吗吧？?。") if head else words)
+    return plain if plain != words else ""
 
 
 def as_a_plain_order(words: str) -> str:

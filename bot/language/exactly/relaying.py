@@ -12,7 +12,7 @@ from bot.language.exactly.addressing import ALL, PASSED_ON, TO, Addressed, addre
 from bot.language.exactly.signing import signed_in
 from bot.language.intents import BLANK, SAID, WRITES, Asked, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
-from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, TIME
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART, TIME
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
@@ -28,8 +28,8 @@ AT_A_LOSS, CLEARLY = -0.3, 0.2
 
 _PEOPLE = f"{NAME}(?:[、和跟]?{NAME})*"
 _DICTATED = phrase(
-    f"(?:[那就请你您再， ]|麻烦|[帮替]我|帮忙)*(?:转告|告诉|通知|提醒|[跟给和向对])一?下?(?P<who>{_PEOPLE})(?:同志)?"
-    f"(?!.的是)[^，。：]{{0,4}}(?:：(?P<words>[\\s\\S]+)|(?<=[话声言])。?$|(?<={NAME})。?$)"
+    f"(?:[那就请你您再， ]|麻烦|[帮替]我|帮忙)*(?:转告|告诉|通知|提醒|[跟给和向对])一?下?(?:{BRANCH}的?|{NUMBER}|第{NUMBER})?(?P<who>{_PEOPLE})(?:同志)?"
+    f"(?!.的是)(?:单独|私下)?[^，。：]{{0,4}}(?:：(?P<words>[\\s\\S]+)|(?<=[话声言])。?$|(?<={NAME})。?$)"
 )
 _GO_AND_TELL = phrase(f"(?P<who>{_PEOPLE})那[边里儿]你[去来]?[说讲].?[声下][吧啊。]*(?P<words>)")
 _BESIDE = phrase(
@@ -115,7 +115,7 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
         or (_HAVE_IT_LOGGED.search(said.words) and not _TELLS.search(said.words))
     ):
         return None
-    if said.has(_ONLY_A_PLAN):
+    if said.has(_ONLY_A_PLAN) or _NOT_TO_HIM.search(said.text, 0, whom.place.start):
         return None
     place = _to_its_end(said, whom, _from_its_start(said, place), read, part)
     start, end = place.start, place.end
@@ -138,6 +138,7 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
 
 _ARE_FOR_NOBODY = phrase("了|计(?![划算分])|道(?![歉个声理谢])|(?:[嗯好行]，)?等我$|我?[打写说]错了$")
 """The second half of a word that was cut in two (回话了, 知道); or all that is left is said to the bot."""
+_NOT_TO_HIM = phrase("(?:不[用要必]|别)再?(?:通知|发给?|告诉)$")
 _ONLY_A_PLAN = phrase(f"^(?:{DAY}|{PART}|{TIME})+召?开{EVENT}[， ](?:在|地点)[^，。 ]+[室厅庭]。?$")
 """The 党员 of 支部党员大会 are not spoken to."""
 _ITS_OCCASION = phrase(

@@ -69,3 +69,5 @@ class DeedCue(Shade):
     IS_ONE_CLAUSE = "^[^，。； ]*。?$"
     SPARES_EVERYBODY = "(?:别|不[用要必])再?提醒(?:大家|他们|同志们)"
     ONLY_NAMES_THE_SHEET = "^[^签]*签到[表册簿][^签]*$"
+    AT_ONE_GO = "一起|同时|合并"
+    ONE_DAY_AND_ANOTHER = "^[^，。]*[0-9][号日][和跟、][0-9]"

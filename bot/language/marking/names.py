@@ -33,8 +33,8 @@ _SPOKEN = many_ways(
     f"|(?P<styled>{_SURNAME})(?P<style>{_COURTESY})"
 )
 _SPOKEN_HINT = phrase("[老小阿]|书记|支书|委员|组长|[长任官姐哥叔姨工爷妈傅庭]|老师")
-_OF_A_BRANCH = phrase(f"([{CHINESE}\\d]+)党?(支部的)?$")
-_OF_A_MARKED_BRANCH = phrase(f"({BRANCH})的$")
+_OF_A_BRANCH = phrase(f"([{CHINESE}\\d]+)党?(支部的?)?$")
+_OF_A_MARKED_BRANCH = phrase(f"({BRANCH})的?$")
 _OF_SEVERAL = phrase(
     "(?:所在|相关|有关|对应|责任)的?党?(?:支部)?的?$|(?:[这那哪]些|[这那哪]几个|各个?|每个|所有)(?:支部的)?$"
 )
