@@ -32,11 +32,15 @@ def _is_needed(usual: Tried) -> bool:
 def as_a_wish(message: Message, goes_on: AnswersAlone) -> list[SecondTry]:
     """…，可以吗 may well be a question: only for when little would be made of it."""
     wish = without_its_softening(clean(message.text)) if _is_for_us(message) else ""
-    return [SecondTry(_has_led_nowhere, lambda: goes_on(wish, is_pieced=True), _shows_it)] if wish else []
+    return [SecondTry(_has_led_nowhere, lambda: goes_on(wish, is_pieced=True), _has_a_card)] if wish else []
 
 
 def _has_led_nowhere(usual: Tried) -> bool:
     return usual.is_poor or (not usual.wrote and how_it_went.has_no_answer(usual.reply.text))
+
+
+def _has_a_card(second: Tried) -> bool:
+    return not second.wrote and replies.proposes(second.reply.text)
 
 
 def _shows_it(second: Tried) -> bool:

@@ -301,6 +301,9 @@ def in_its_place(
     another = (first.intent, first.slots.get("what"), WORDS in first.slots) not in on_card
     if "him" in first.slots:
         return None  # 喊他18号之前开 is of whom the card names
+    is_a_verdict = bool(rest) and first.intent in (Intent.APPROVE, Intent.REFUSE) and "name" in first.slots
+    if is_a_verdict:  # 不是转告，是批准高翔请假
+        return replace(message, text=rest, intent=first.intent, slots=first.slots), found
     if first.intent not in CARDS - {Intent.AMEND} or not (another or (rest and "event" in first.slots)):
         return None
     return replace(message, text=rest or message.text, intent=first.intent, slots=first.slots), found

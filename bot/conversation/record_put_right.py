@@ -291,7 +291,7 @@ def _is_another_meeting(said: Said, read: Understanding, record: Logged, slots: 
         return False
     if str(on) > str(said.today):
         return True  # what has been held is never moved to a day to come
-    puts_right = said.says(Cue.PUTS_RIGHT) and "to" in slots
+    puts_right = said.says(Cue.PUTS_RIGHT) and "to" in slots and not said.says(DeedCue.WAS_NOT_LOGGED)
     if said.says(Cue.COUNTS_WHO_CAME) and not puts_right:
         return True
     return not puts_right and not (record.just and set(slots) == {"to"})

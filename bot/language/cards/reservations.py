@@ -11,7 +11,9 @@ from bot.language.slots.nudging import SEND_AT, WORDS
 
 _END = "[吧啊的了。]*$"
 _ON_ITS_CARD = {
-    Intent.NOTIFY: phrase(f"除外{_END}|^发群里|[就只](?:发给?|通知)[这那](?:些|几|{NUMBER})"),
+    Intent.NOTIFY: phrase(
+        f"除外{_END}|^发群里|[就只](?:发给?|通知)[这那](?:些|几|{NUMBER})|(?:不[用要必]|别)再?(?:通知|发给?){NAME}"
+    ),
     Intent.LOG_DUES: phrase(f"，还?差{NUMBER}[个位]?人?(?:没交)?{_END}|^是我自?己?交了"),
     Intent.ADD_FINDING: phrase(
         f"，不扣分{_END}|(?:^是|，(?:不过|但是?|可是))(?:他们)?(?:已经?|当场)*(?:整?改好?|补上)了"

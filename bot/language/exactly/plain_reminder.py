@@ -1,11 +1,13 @@
 """明天十点提醒我批高翔的假: what follows is all of it the reminder's words, whatever deed or hour it names [decision 169]."""
 
-from datetime import timedelta
+from datetime import date, timedelta
+from math import ceil
 
 from bot.language.exactly.gists import GIST
 from bot.language.exactly.reminding import REMIND_ME, note_of, own_reminder
 from bot.language.intents import Intent, Understanding
-from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, TIME
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
@@ -22,6 +24,7 @@ _FORMS = tuple(
         phrase,
         (
             f"{_PLEASE}{_WHEN}{_PLEASE}{_ME}[，： ]?{_NOTE}。?",
+            f"(?:从?(?P<since>{DAY}|{PERIOD})(?:起|开始)，?|以后)?(?P<weekly>每个?){_WHEN}都?{_ME}[，： ]?{_NOTE}。?",
             f"{_PLEASE}{_ME}(?P<when>{_FROM_NOW}){_NOTE}。?",
             f"{_PLEASE}(?:设置?|定){NUMBER}?个(?:提醒|闹钟)[，： ]?{_WHEN}[， ]?{_NOTE}。?",
             f"我?{_WHEN}我?[要得]{_NOTE}，?到(?:时候?|点儿?了?){_PLEASE}(?:提醒)?{_ME}[啊哈吧]?。?",
@@ -29,6 +32,7 @@ _FORMS = tuple(
         ),
     )
 )
+_WEEKLY = phrase("每个?(?:周|星期|礼拜)[一二三四五六日天]")
 _AN_HOUR_AT_THE_END = phrase(f"(?:{TIME}|{PART})$")
 _IS_MORE = phrase(
     "提醒(?![大各])|[叫喊]我|取消$|改[到成]|另外|还有|顺便|谢|不[对用]|每|忘|[吗么呢没]$|前[一两半0-9]|^一[次遍回]|什么|不了"
@@ -54,5 +58,11 @@ def plain_reminder(said: Said, usual: Understanding) -> Understanding:
         or moment["date"] < said.today
     ):
         return usual
+    if "weekly" in found.groupdict():
+        if not _WEEKLY.search(said.words):
+            return usual
+        since = said.part(found["since"] or "").span(Tense.FUTURE)
+        late = (date.fromisoformat(since["from"]) - moment["date"]).days if since else 0
+        moment = {**moment, "date": moment["date"] + timedelta(weeks=ceil(max(late, 0) / 7))}
     slots = {**moment, "note": note_of(note), GIST: _REMINDER}
     return Understanding((reading(Intent.NOTIFY, what=_REMINDER, **slots),))

@@ -22,7 +22,7 @@ _HOURS = {
     "晚|夜": "19:00",
 }
 """For a part of the day."""
-_WHEN = f"(?:以后|每天?|个月|周(?:{NUMBER}|[一二三四五六日])|{DAY}(?:[早晚](?![点一]))?|{PERIOD}|{PART}|{TIME}|[过等]{LENGTH}[之以]?后?(?=(?:再|记得)?[提叫喊])|{LENGTH}[之以]?[后前]|{NUMBER}?[上下]班[之以]?[前后时]?|的时候|这个?(?:点|时[候间])|左右|那天|到时候?|[的在 ])"
+_WHEN = f"(?:以后|每(?:天|个(?!月))?|个月|周(?:{NUMBER}|[一二三四五六日])|{DAY}(?:[早晚](?![点一]))?|{PERIOD}|{PART}|{TIME}|[过等]{LENGTH}[之以]?后?(?=(?:再|记得)?[提叫喊])|{LENGTH}[之以]?[后前]|{NUMBER}?[上下]班[之以]?[前后时]?|的时候|这个?(?:点|时[候间])|左右|那天|到时候?|[的在 ])"
 _ASKING = phrase(
     f"(?:麻烦|请于?|劳驾|帮忙|你|您|记得|能不能|可以|能|再|也|都|{_WHEN})*{REMIND_ME}(?:(?:{NUMBER}|一)?[下声遍](?!班)|(?<=再提醒我){NUMBER}次(?!性))?{_WHEN}*"
 )
@@ -33,7 +33,7 @@ _ONE_TIME_AND_ANOTHER = phrase(
 )
 """周一提醒我周二三点开会: the second is that of the matter."""
 _BESIDE = phrase(
-    "^(?:[，。 ]|那个(?=[，。 ]|$)|我是说|晕(?![车船])|唉|哎呀?|哦|嗯|(?:好[吧的嘞滴]|行吧)[，。 ]+(?:那(?=[补交去学开]))?|啊？|那?(?:再|重新)[设定]一[下个]|一次(?!性)|对了|那就|好了|请?[自从].{1,3}起(?=[，。 ]|$)|我说的是提醒|不是[^，。]{1,6}[，。 ]+是?)+|(?:[，。？！ 吧呗啊哈呀]|吗(?=，我?怕|。?$)|行[不吗]行?|好[不吗]好?|可以[不吗]|谢谢|我?(?:怕|别)(?:我|到时候|又)?(?:忙|一忙起来就)?忘[了记]+|我记性不好)+$"
+    "^(?:[，。 ]|那个(?=[，。 ]|$)|我是说|晕(?![车船])|唉|哎呀?|哦|嗯|(?:好[吧的嘞滴]|行吧)[，。 ]+(?:那(?=[补交去学开]))?|啊？|那?(?:再|重新)[设定]一[下个]|一次(?!性)|对了|那就|好了|请?[自从].{1,3}起(?=[，。 ]|$)|我说的是提醒|不是[^，。]{1,6}[，。 ]+是?)+|(?:[，。？！ 吧呗啊哈呀]|吗(?=，我?怕|。?$)|行[不吗]行?|好[不吗]好?|可以[不吗]|要得不|谢谢|我?老是?忘|我?(?:怕|别)(?:我|到时候|又)?(?:忙|一忙起来就)?忘[了记]+|我记性不好)+$"
 )
 _ONLY_LEADS_IN = phrase("(?:^|(?<=[，。 ]))那么?就?$")
 _WHY_HE_NEEDS_IT = phrase(
@@ -130,7 +130,11 @@ def moved_reminder(said: Said, words: str = "") -> Slots:
     is_what_it_is_of = to is not None and re.search("提醒我把", said.text[: to.start()])
     when = said.part(to[1]) if to is not None and not is_what_it_is_of else None
     or_else_of = re.sub("[，。 ]*改[到成在为]?$", "", words) or None  # 今天查不了改到
-    return {"date": _day(when), "time": hour_of(when), OR_ELSE_OF: or_else_of} if when is not None else {}
+    if when is None:
+        return {}
+    asking = _ASKING.search(said.text)
+    hour = hour_of(when) or (hour_of(said.part(asking[0])) if asking else None)
+    return {"date": _day(when), "time": hour, OR_ELSE_OF: or_else_of}
 
 
 def once_more(said: Said) -> Slots:

@@ -54,7 +54,8 @@ def _story_and_wish(said: Said, usual: Understanding) -> tuple[str, str] | None:
     name = _one_colleague(said, found["him"] if found["him"] not in "他她" else found["story"])
     is_a_word = WORDS in read.slots and read.slots.get("names") == [name]
     is_a_wish = story.startswith("我想") and found["asks"]
-    if name is None or not (is_a_word or is_a_wish or read.intent is Intent.OTHER):
+    has_lost_him = read.intent is Intent.NOTIFY and read.slots.keys().isdisjoint((WORDS, "names"))
+    if name is None or not (is_a_word or is_a_wish or has_lost_him or read.intent is Intent.OTHER):
         return None
     is_about_him = said.text.startswith(tuple(_marks_of(said, name))) or _SOMEBODY_ELSE.search(story)
     if len(story) < A_STORY or is_about_him or _IS_OF_THE_ORDER.search(story):

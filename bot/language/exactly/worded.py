@@ -195,6 +195,7 @@ def _note(said: Said, readings: Readings) -> Readings:
     note = from_first_to_last(said, free_words(said, Told.REMINDER if reminds else Told.ITEM, readings))
     note = note.removeprefix("们")  # the weights may cut 让他们 in two
     note = note.removesuffix("吗") if reminds and said.words.startswith(("可以", "能")) else note
+    note = _WILL_YOU.sub("", note) if reminds else note
     note = note[1:] if note.startswith("醒") and f"提{note}" in said.words else note
     if _ONLY_TO_BE_REPORTED.fullmatch(note) and (done := said.words.partition(f"，{note}")[0]) != said.words:
         return (_with(one, {"note": done}),)
@@ -249,6 +250,9 @@ def _from_a_whole_word(said: Said, one: Reading, note: str) -> str:
 def _who_did_it(said: Said, note: str) -> str:
     called = (said.marks.plain(one) for one in re.findall(NAME, said.text))
     return next((one for one in called if one + note in said.words), "")
+
+
+_WILL_YOU = phrase("(?<=..)(?:好不好|行不行|[好行]吗|可以吗|要得不)$")
 
 
 def _with(one: Reading, told: Values) -> Reading:

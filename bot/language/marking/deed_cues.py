@@ -71,3 +71,4 @@ class DeedCue(Shade):
     ONLY_NAMES_THE_SHEET = "^[^签]*签到[表册簿][^签]*$"
     AT_ONE_GO = "一起|同时|合并"
     ONE_DAY_AND_ANOTHER = "^[^，。]*[0-9][号日][和跟、][0-9]"
+    WAS_NOT_LOGGED = "补登|补录|另外?补|漏[登记]"
