@@ -8,6 +8,7 @@ from bot.affairs import awaited, nudges, problems, year_end
 from bot.affairs.decisions import Matter
 from bot.affairs.nudges import Nudge
 from bot.conversation import which_problem
+from bot.conversation.just_planned import last_plan
 from bot.conversation.router import Message
 from bot.conversation.slots import event_of, its_season, period_of
 from bot.conversation.spoken_of import naming, shown_last
@@ -18,6 +19,7 @@ from bot.domain.people import Office
 from bot.domain.refusal import Refusal
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.slots.nudging import BOTH, POST, owed_in
 from bot.store.work import Work
@@ -86,8 +88,13 @@ def owed_and_by_whom(message: Message, work: Work) -> tuple[str, list[Nudge]]:
     of_a_meeting = of_a_meeting or (bool(names) and message.says(Cue.TO_LOG))
     if "event" in message.slots or ("date" in message.slots and not names) or of_a_meeting:
         return what, []
-    shown = shown_last(message, work)
-    spoken_of = owed_in(shown)
+    if (
+        message.says(DeedCue.TELLS_WITHOUT_URGING)
+        and "names" not in message.slots
+        and last_plan(message, work)
+    ):
+        return what, []
+    spoken_of = owed_in(shown_last(message, work))
     if (
         spoken_of is not None
         and not names

@@ -70,6 +70,8 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
             return Settles.AMEND
         case Settles.CONFIRM if not is_a_plain_yes(said, waiting):
             return _instead_of_a_yes(said, waiting)
+        case Settles.AMEND if _asks_after_somebody(whole, alone, waiting):
+            return Settles.NEW
         case Settles.AMEND if _only_mentions(said, alone, waiting):
             return Settles.ASIDE
         case Settles.ANSWER if _only_drops_a_day(said, waiting):
@@ -139,6 +141,13 @@ def _begins_with_a_value(said: Said, waiting: Waiting) -> bool:
 
 _OBJECTS = phrase("[不没别错改换漏少多加写记算咋怎应]|其实|还有")
 _REPORTS = frozenset({Intent.LOG_MEETING, Intent.LOG_ACTIVITY, Intent.LOG_STUDY, Intent.LOG_TALK})
+
+
+def _asks_after_somebody(said: Said, alone: Understanding, waiting: Waiting) -> bool:
+    """党建国也请假了？ does not make him one of those who are told."""
+    is_a_notice = any(one.intent is Intent.NOTIFY for one in waiting.readings)
+    of_him = [(one.intent, "name" in one.slots) for one in alone.readings] == [(Intent.QUERY_MISSING, True)]
+    return is_a_notice and of_him and said.words.endswith(("？", "吗"))
 
 
 def _only_mentions(said: Said, alone: Understanding, waiting: Waiting) -> bool:

@@ -72,3 +72,4 @@ class DeedCue(Shade):
     AT_ONE_GO = "一起|同时|合并"
     ONE_DAY_AND_ANOTHER = "^[^，。]*[0-9][号日][和跟、][0-9]"
     WAS_NOT_LOGGED = "补登|补录|另外?补|漏[登记]"
+    TELLS_WITHOUT_URGING = "^(?!.*(?:催|提醒|他们|没)).*(?:通知|[说讲]一?[声下]|告诉)"

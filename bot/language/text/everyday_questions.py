@@ -94,6 +94,7 @@ EVERYDAY: tuple[tuple[Callable[[Person], object], str, str], ...] = (
         "待验收的有哪些",
     ),
     (anybody, f"{_A_BRANCH}扣的(?:[0-9.]{{1,5}})?分[拆展]开看?看?(?:，每项扣多少)?", r"\g<branch>扣分明细"),
+    (of_the_organ, "延期申请(?:现在)?有几[条个项]？ ?列一?下[^，。]{2,20}", "延期申请有几条"),
     # rules
     (
         anybody,
