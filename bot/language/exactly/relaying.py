@@ -241,7 +241,8 @@ def _for_one_of_several(said: Said) -> str:
 def _to_whom(said: Said, read: Understanding) -> Understanding | None:
     """帮我给芳姐带个话，…: the words are kept while he is asked who that is."""
     words = _for_one_of_several(said) if read.readings[0].intent not in WRITES else ""
-    found = _TO_SOMEBODY.fullmatch(said.words) if read.readings[0].slots.get("what") == "relay" else None
+    may_be = read.readings[0].slots.get("what") == "relay" or read.readings[0].intent is Intent.OTHER
+    found = _TO_SOMEBODY.fullmatch(said.words) if may_be else None
     words = words or (found["words"] if found and said.first(NAME) is None else "")
     if not words:
         return None
