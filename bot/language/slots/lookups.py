@@ -199,7 +199,7 @@ _OF_THE_COURT = phrase("全院|分支部|各支部|每个支部")
 
 
 MOST_ITEMS = 5
-"""1到3号提交了没有 is of each."""
+"""1到3号提交了没有 is of each. For more the whole list is shown."""
 
 
 def list_of_items(said: Said) -> list[Reading]:
@@ -217,6 +217,6 @@ def list_of_items(said: Said) -> list[Reading]:
     listed = partial(
         reading, Intent.QUERY_ITEMS, branch=ALL if everywhere else said.branch_name(), state=state
     )
-    return [listed(item=one) for one in numbers[:MOST_ITEMS]] or [
-        listed(item={"text": words} if words else None)
-    ]
+    if 0 < len(numbers) <= MOST_ITEMS:
+        return [listed(item=one) for one in numbers]
+    return [listed(item={"text": words} if words else None)]
