@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import date
 
 from bot.conversation.router import Message
+from bot.conversation.term_granted import with_its_only_term
 from bot.domain.activity import Event
 from bot.language.context import plain_word
 from bot.language.context.framed_steps import under_its_heading
@@ -15,12 +16,12 @@ from bot.language.context.of_last_week import day_meant
 from bot.language.context.qualified import may_only_be_meant
 from bot.language.context.swapping import swapped
 from bot.language.context.talk_of_others import as_it_was_held
-from bot.language.context.verdicts import reason, term_granted, term_instead
+from bot.language.context.verdicts import reason, term_instead
 from bot.language.context.wavering import is_denied, only_makes_sure
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import SHOWN_FIRST, Intent
 from bot.language.marking.marks import DAY
-from bot.language.marking.said import Said, reading
+from bot.language.marking.said import reading
 from bot.language.pruning.one_by_one import STEPS
 from bot.language.slots import places
 from bot.language.slots.rectification import more_workdays
@@ -93,7 +94,7 @@ def as_it_is_meant(message: Message) -> Message:
         return message
     said = message.reader.marked(message.text, message.sender, message.at)
     if not is_denied(said, message.reading):
-        return _with_its_term(message, said)
+        return with_its_only_term(message, said)
     slots = {
         name: message.slots[name]
         for name in ("what", "item", "name", "date", OF_BRANCHES)
@@ -128,15 +129,6 @@ def _for_less_time(refusal: Message) -> Message:
         if term
         else refusal
     )
-
-
-def _with_its_term(message: Message, said: Said) -> Message:
-    """More time is not granted as it was asked for where he names another day."""
-    has_none = message.slots.keys().isdisjoint(("until", "days", "workdays"))
-    term = (
-        term_granted(said) if has_none and message.alone and message.slots.get("what") == "extension" else {}
-    )
-    return replace(message, slots={**message.slots, **term, SHOWN_FIRST: True}) if term else message
 
 
 def on_its_own_day(leave: Message, planned: Sequence[date]) -> Message:

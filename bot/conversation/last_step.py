@@ -69,7 +69,7 @@ def put_right(message: Message, alone: Understanding, said: Said, work: Work) ->
     may_be = said.says(Cue.SLIPPED) or said.says(Cue.ON_SECOND_THOUGHTS) or notes.dictated(said, "")
     sends_back = alone.readings[0].intent is Intent.RETURN_ITEM and len(alone.readings) == 1
     case = _just_taken(message, work) if may_be or sends_back else None
-    case = case or (_handed_in_today(message, said, work) if may_be else None)
+    case = case or (_handed_in_lately(message, said, work) if may_be else None)
     if case is None or (said.says(Cue.ONLY_TO_SEE) and not notes.dictated(said, "")):
         return None
     named = problem_named.named(message, said, work)
@@ -149,7 +149,7 @@ def _just_taken(message: Message, work: Work) -> Case | None:
     return case if is_last and len(since) <= EXCHANGES + 1 else None
 
 
-def _handed_in_today(message: Message, said: Said, work: Work) -> Case | None:
+def _handed_in_lately(message: Message, said: Said, work: Work) -> Case | None:
     """1号的整改情况改成…, whatever he has done since."""
     named = (
         problem_named.by_number(said, work.cases.of_branch(message.sender.branch))

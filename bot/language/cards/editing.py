@@ -19,7 +19,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.changes import played_a_part
 from bot.language.slots.near_it import near
-from bot.language.slots.nudging import POST
+from bot.language.slots.nudging import DO_NOT_TELL, POST
 from bot.language.weighed.dictation import with_its_pauses
 from bot.language.weighed.weighing import shipped
 
@@ -132,7 +132,7 @@ def _with_its_people(scene: Scene) -> Values:
     return dict(scene.rules) if with_nobody else now
 
 
-_NOT_TO_HIM = phrase(f"(?:不[用要必]?|别)再?(?:通知|发给?|告诉|提醒){NAME}")
+_NOT_TO_HIM = phrase(DO_NOT_TELL + NAME)
 _HE = phrase("(?<!其)[他她]")
 
 

@@ -7,12 +7,12 @@ from bot.language.intents import PEOPLE, SAID, Intent, Reading, Waiting
 from bot.language.marking.marks import BRANCH, DAY, NAME, NUMBER, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
-from bot.language.slots.nudging import SEND_AT, WORDS
+from bot.language.slots.nudging import DO_NOT_TELL, SEND_AT, WORDS
 
 _END = "[吧啊的了。]*$"
 _ON_ITS_CARD = {
     Intent.NOTIFY: phrase(
-        f"除外{_END}|^发群里|[就只](?:发给?|通知)[这那](?:些|几|{NUMBER})|(?:不[用要必]|别)再?(?:通知|发给?){NAME}"
+        f"除外{_END}|^发群里|[就只](?:发给?|通知)[这那](?:些|几|{NUMBER})|{DO_NOT_TELL}{NAME}"
     ),
     Intent.LOG_DUES: phrase(f"，还?差{NUMBER}[个位]?人?(?:没交)?{_END}|^是我自?己?交了"),
     Intent.ADD_FINDING: phrase(

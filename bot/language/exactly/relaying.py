@@ -16,7 +16,7 @@ from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART, T
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
-from bot.language.slots.nudging import WORDS
+from bot.language.slots.nudging import DO_NOT_TELL, WORDS
 from bot.language.slots.telling import to_be_said
 from bot.language.text.secrecy import without_numbers
 from bot.language.weighed.free_words import is_weighed
@@ -138,7 +138,7 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
 
 _ARE_FOR_NOBODY = phrase("了|计(?![划算分])|道(?![歉个声理谢])|(?:[嗯好行]，)?等我$|我?[打写说]错了$")
 """The second half of a word that was cut in two (回话了, 知道); or all that is left is said to the bot."""
-_NOT_TO_HIM = phrase("(?:不[用要必]|别)再?(?:通知|发给?|告诉)$")
+_NOT_TO_HIM = phrase(f"{DO_NOT_TELL}$")
 _ONLY_A_PLAN = phrase(f"^(?:{DAY}|{PART}|{TIME})+召?开{EVENT}[， ](?:在|地点)[^，。 ]+[室厅庭]。?$")
 """The 党员 of 支部党员大会 are not spoken to."""
 _ITS_OCCASION = phrase(

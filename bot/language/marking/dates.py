@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from bot.language.marking import times
-from bot.language.marking.days import LAST, WEEKDAYS, Counted, Day, DaySpan
+from bot.language.marking.days import A_WEEK, LAST, WEEKDAYS, Counted, Day, DaySpan
 from bot.language.marking.feast_days import mark_feast_days
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, PART, PERIOD, MarkKind, Marks
 from bot.language.marking.numbers import small
@@ -72,7 +72,6 @@ A_FORTNIGHT = 14
 _ITS_EVE = phrase(f"({DAY})的?([前后])一天")
 _A_WEEK_ON = phrase(f"({DAY})的({PERIOD})(?!的?[都也])")
 _THE_NEXT_WEEK = phrase(f"下一个?{_WEEK}")
-A_WEEK = 7
 _SO_MUCH_LATER = phrase(
     f"({DAY})(?:(?:再?往后[推延]?|[之以]?后(?!{LENGTH}[跟和自]))({LENGTH})|[之以]?后(?:的那个|的第一个)({DAY}))"
     "(?=[，。吧跟和]|之?前|自学|$)"

@@ -33,6 +33,8 @@ _WHAT = (
 
 
 NOT_LOGGED = phrase("(?:没有?|未)登")
+DO_NOT_TELL = "(?<![要用需])(?:不[用要必]?|别)再?(?:通知|发给?|告诉|提醒)"
+"""Before a name. 要不通知孙涛 proposes him."""
 WORDS = "words"
 """The slot of a notice that goes out as it was written."""
 SEND_AT = "send_at"
