@@ -95,7 +95,7 @@ def mark_dates(text: str, marks: Marks) -> str:
     marked = _SO_MUCH_LATER.sub(lambda found: _so_much_later(found, marks), marked)
     marked = in_their_week(marked, marks)
     marked = _HELD_INSTEAD.sub(lambda found: _of_that_month(found, marks), marked)
-    marked = _SIDE_BY_SIDE.sub(lambda found: _of_that_month(found, marks), marked)
+    marked = _SIDE_BY_SIDE.sub(lambda found: _in_one_month(found[0], marks), marked)
     return _ITS_EVE.sub(lambda found: _beside(found, marks), marked)
 
 
@@ -128,20 +128,36 @@ def _from_that_day(found: re.Match[str], marks: Marks) -> str:
     return found["day"] + found["told"] + marks.put(MarkKind.DAY, day, words) + with_him
 
 
-_SIDE_BY_SIDE = phrase(f"({DAY})([和、跟与及])({DAY})")
-"""12月4日和11日"""
+_SIDE_BY_SIDE = phrase(f"{DAY}(?:[和、跟与及]{DAY})+")
+
+
+def _in_one_month(listed: str, marks: Marks) -> str:
+    """12月4日、11日和25日, for as long as they rise. Every mark and every word between them is one character."""
+    days = listed[0]
+    for between, mark in zip(listed[1::2], listed[2::2], strict=True):
+        before, day = marks.value(days[-1]), marks.value(mark)
+        goes_on = _lacks_the_month_of(day, before) and day.day >= before.day
+        days += between + (_with_the_month_of(mark, before, marks) if goes_on else mark)
+    return days
+
+
+def _lacks_the_month_of(day: Day, other: Day) -> bool:
+    return bool(day.day and day.month is None and day.month_shift is None and other.month and other.day)
+
+
+def _with_the_month_of(mark: str, other: Day, marks: Marks) -> str:
+    day = replace(marks.value(mark), year=other.year, year_shift=other.year_shift, month=other.month)
+    return marks.put(MarkKind.DAY, day, marks.plain(mark))
 
 
 def _of_that_month(found: re.Match[str], marks: Marks) -> str:
     """10月23日的学习，实际26号学的"""
     due, held = marks.value(found[1]), marks.value(found[3])
-    is_bare = held.day and held.month is None and held.month_shift is None
-    if not (is_bare and due.month and due.day and abs(held.day - due.day) <= A_FORTNIGHT):
+    if not _lacks_the_month_of(held, due) or abs(held.day - due.day) > A_FORTNIGHT:
         return found[0]
     if held.day < due.day and not found[2].endswith(("提前到", "实际", "实际是")):
         return found[0]  # it may have been put off to the next month
-    then = replace(held, year=due.year, year_shift=due.year_shift, month=due.month)
-    return found[1] + found[2] + marks.put(MarkKind.DAY, then, marks.plain(found[3]))
+    return found[1] + found[2] + _with_the_month_of(found[3], due, marks)
 
 
 def _beside(found: re.Match[str], marks: Marks) -> str:
