@@ -19,8 +19,7 @@ def shown(message: Message, one: Leave, on: date) -> Proposal | None:
     """None where the day is none of this leave, or the only one. A day that is named never takes the others with it unasked."""
     said = message.reader.marked(message.said, message.sender, message.at).aside()
     until = end_of_the_stretch(said, on) if one.start <= on <= one.end else None
-    of_several = message.says(Cue.ALL_ITS_DAYS) or (message.says(Cue.SOME_DAYS) and until is None)
-    if of_several and one.start < one.end:  # which of them is not guessed
+    if _of_several_days(message, until) and one.start < one.end:  # which of them is not guessed
         return whole(one, on)
     if not one.start <= on <= one.end:
         return None
@@ -29,14 +28,31 @@ def shown(message: Message, one: Leave, on: date) -> Proposal | None:
         return None
     return Proposal(
         f"撤回{wording.days(on, last)}的请假",
-        (("仍然请假", rest),),
+        (("仍然请假", rest),) if message.alone else _state(one),  # the other deed may take more of it
         {"date": on.isoformat(), "until": last.isoformat()},
-        "一次撤一天，另一天请再说一次。"
-        if message.says(DeedCue.ONE_DAY_AND_ANOTHER)
-        else "整段都不请了，请说“全撤”。",
+        _remark(message),
         intent=Intent.REVOKE,
         correctable=False,
     )
+
+
+def _of_several_days(message: Message, until: date | None) -> bool:
+    """Not so where each of them is a deed of its own: 8号和15号的假都撤了."""
+    if message.says(Cue.SOME_DAYS):
+        return until is None or message.says(Cue.ALL_ITS_DAYS)
+    return message.alone if message.says(Cue.SINGLE_DAYS) else message.says(Cue.ALL_ITS_DAYS)
+
+
+def _state(one: Leave) -> tuple[tuple[str, str]]:
+    return (("状态", wording.LEAVE_STATES.get(one.state, "已登记")),)
+
+
+def _remark(message: Message) -> str:
+    if not message.alone:
+        return "没有撤回的几天仍然请假。"
+    if message.says(DeedCue.ONE_DAY_AND_ANOTHER):
+        return "一次撤一天，另一天请再说一次。"
+    return "整段都不请了，请说“全撤”。"
 
 
 def back_early(message: Message, one: Leave, last: OwnRecord | None) -> date | None:
@@ -51,14 +67,18 @@ def _last_day(message: Message, said: Said, one: Leave, on: date) -> date:
     )
     if is_back or message.says(Cue.FROM_THEN_ON):
         return one.end
-    span = None if message.says(DeedCue.ONE_DAY_AND_ANOTHER) else said.span(Tense.FUTURE)
+    are_apart = message.says(DeedCue.ONE_DAY_AND_ANOTHER) or message.says(Cue.SINGLE_DAYS)
+    span = None if are_apart else said.span(Tense.FUTURE)
     return min(date.fromisoformat(span["to"]), one.end) if span and span["from"] == str(on) else on
 
 
 def whole(one: Leave, on: date) -> Proposal:
-    facts = (("状态", wording.LEAVE_STATES.get(one.state, "已登记")),)
     return Proposal(
-        f"撤回{wording.leave(one)}", facts, {"date": on.isoformat()}, intent=Intent.REVOKE, correctable=False
+        f"撤回{wording.leave(one)}",
+        _state(one),
+        {"date": on.isoformat()},
+        intent=Intent.REVOKE,
+        correctable=False,
     )
 
 
