@@ -39,7 +39,7 @@ def shown(message: Message, one: Leave, on: date) -> Proposal | None:
 def _of_several_days(message: Message, until: date | None) -> bool:
     """Not so where each of them is a deed of its own: 8号和15号的假都撤了."""
     if message.says(Cue.SOME_DAYS):
-        return until is None or message.says(Cue.ALL_ITS_DAYS)
+        return until is None
     return message.alone if message.says(Cue.SINGLE_DAYS) else message.says(Cue.ALL_ITS_DAYS)
 
 

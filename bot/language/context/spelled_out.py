@@ -157,19 +157,10 @@ _ON_EACH_OF_THEM = phrase(
 )
 
 
-def _with_its_month(mark: str, said: Said) -> str:
-    """The 10号 of 11月3号和10号, in words that mean the same where they are read alone."""
-    words, month = said.marks.plain(mark), said.marks.value(mark).month
-    return f"{month}月{words}" if month and _BARE_DAY.fullmatch(words) else mark
-
-
-_BARE_DAY = phrase("[0-9一二三四五六七八九十]+[号日]")
-
-
 def _every_day(said: Said) -> Iterator[list[str]]:
     """周一到周三每天自学一小时; 周六周日各学了两小时"""
     if found := _ON_EACH_OF_THEM.fullmatch(said.text):
-        yield [_with_its_month(day, said) + found["deed"] for day in re.findall(DAY, found["days"])]
+        yield [day + found["deed"] for day in re.findall(DAY, found["days"])]
     if found := _DAILY.fullmatch(said.text):
         first, last = (said.part(found[at]).glance(Tense.PAST) for at in (1, 2))
         if first and last and last <= said.today and (days := (last - first).days) < MOST:

@@ -129,35 +129,42 @@ def _from_that_day(found: re.Match[str], marks: Marks) -> str:
 
 
 _SIDE_BY_SIDE = phrase(f"{DAY}(?:[和、跟与及]{DAY})+")
+_ITS_MONTH = phrase("^.*月")
+_OF_A_MONTH = ("year", "year_shift", "month", "month_shift")
 
 
 def _in_one_month(listed: str, marks: Marks) -> str:
-    """12月4日、11日和25日, for as long as they rise. Every mark and every word between them is one character."""
-    days = listed[0]
+    """12月4日、11日和25日, for as long as they rise. Each gets the month into its words, too, as in `same_week`."""
+    days, before = listed[0], marks.value(listed[0])
+    words = marks.plain(days)
     for between, mark in zip(listed[1::2], listed[2::2], strict=True):
-        before, day = marks.value(days[-1]), marks.value(mark)
-        goes_on = _lacks_the_month_of(day, before) and day.day >= before.day
-        days += between + (_with_the_month_of(mark, before, marks) if goes_on else mark)
+        day, named = marks.value(mark), _ITS_MONTH.match(words)
+        words = marks.plain(mark)
+        rises = before.day and day.day and before.day <= day.day
+        if rises and _is_without_a_month(day) and not _is_without_a_month(before):
+            day = replace(day, **{part: getattr(before, part) for part in _OF_A_MONTH})
+            words = (named[0] if named else f"{day.month}月") + words
+            days += between + marks.put(MarkKind.DAY, day, words)
+        else:
+            days += between + mark
+        before = day
     return days
 
 
-def _lacks_the_month_of(day: Day, other: Day) -> bool:
-    return bool(day.day and day.month is None and day.month_shift is None and other.month and other.day)
-
-
-def _with_the_month_of(mark: str, other: Day, marks: Marks) -> str:
-    day = replace(marks.value(mark), year=other.year, year_shift=other.year_shift, month=other.month)
-    return marks.put(MarkKind.DAY, day, marks.plain(mark))
+def _is_without_a_month(day: Day) -> bool:
+    return day.month is None and day.month_shift is None
 
 
 def _of_that_month(found: re.Match[str], marks: Marks) -> str:
     """10月23日的学习，实际26号学的"""
     due, held = marks.value(found[1]), marks.value(found[3])
-    if not _lacks_the_month_of(held, due) or abs(held.day - due.day) > A_FORTNIGHT:
+    is_bare = held.day and _is_without_a_month(held)
+    if not (is_bare and due.month and due.day and abs(held.day - due.day) <= A_FORTNIGHT):
         return found[0]
     if held.day < due.day and not found[2].endswith(("提前到", "实际", "实际是")):
         return found[0]  # it may have been put off to the next month
-    return found[1] + found[2] + _with_the_month_of(found[3], due, marks)
+    then = replace(held, year=due.year, year_shift=due.year_shift, month=due.month)
+    return found[1] + found[2] + marks.put(MarkKind.DAY, then, marks.plain(found[3]))
 
 
 def _beside(found: re.Match[str], marks: Marks) -> str:
