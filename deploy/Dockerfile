@@ -1,7 +1,7 @@
 # docker build -f deploy/Dockerfile -t fivestar .
-# Each RUN is one line, which .ci/run tries on a fresh Debian 12. Docker itself was not at hand when this was written.
-FROM debian:12-slim
-RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends python3 python3-venv fonts-wqy-microhei && rm -rf /var/lib/apt/lists/*
+# Each RUN is one line, which .ci/run tries on a fresh Debian with that Python. Docker itself was not at hand when this was written.
+FROM python:3.15-slim
+RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends fonts-wqy-microhei && rm -rf /var/lib/apt/lists/*
 COPY install.sh requirements.lock config.example.toml /src/
 COPY deploy /src/deploy
 COPY bot /src/bot

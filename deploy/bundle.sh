@@ -1,6 +1,6 @@
 #!/bin/sh
 # Makes dist/fivestar-VERSION.tar.gz: the program, install.sh and every wheel that it needs on a machine without a network,
-# for x86-64 and ARM64 Linux (glibc 2.28 or newer) and Python 3.11 to 3.13.   sh deploy/bundle.sh PYTHON
+# for x86-64 and ARM64 Linux (glibc 2.28 or newer) and Python 3.11 to 3.15.   sh deploy/bundle.sh PYTHON
 set -eu
 python=$1
 cd "$(dirname "$0")/.."
@@ -8,9 +8,9 @@ name=fivestar-$("$python" -c 'import bot; print(bot.__version__)')
 folder=dist/$name
 rm -rf "$folder" && mkdir -p "$folder/docs"
 
-echo '正在下载六种机器的依赖，约需一分钟……'
+echo '正在下载十种机器的依赖，约需两分钟……'
 for machine in x86_64 aarch64; do
-    for version in 3.11 3.12 3.13; do
+    for version in 3.11 3.12 3.13 3.14 3.15; do
         "$python" -m pip download --quiet --disable-pip-version-check --dest "$folder/wheels" \
             --no-deps --require-hashes --only-binary :all: -r requirements.lock -r deploy/pip.lock \
             --python-version "$version" --implementation cp \

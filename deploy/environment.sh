@@ -13,6 +13,10 @@ stop() {
     exit 1
 }
 
+is_usable() { # what another Python has made is not
+    [ "$("$folder/bin/python" --version 2>&1)" = "$("$python" --version)" ] && "$folder/bin/python" -m pip --version >/dev/null 2>&1
+}
+
 command -v "$python" >/dev/null ||
     stop '缺少 Python，请先执行：sudo apt-get install -y python3 python3-venv'
 "$python" -c 'import sys; sys.exit(sys.version_info < (3, 11))' ||
@@ -23,11 +27,11 @@ if [ -d "$wheels" ]; then
     PYTHONPATH=$(echo "$wheels"/pip-*.whl) # pip runs from its own wheel, so python3-venv is not needed
     export PYTHONPATH
     set -- --no-index --find-links "$wheels"
-    cure="离线安装包适用于 Python 3.11 至 3.13、x86-64 或 ARM64 的 Linux；这里是 $("$python" --version)，$(uname -m)。"
+    cure="离线安装包适用于 Python 3.11 至 3.15、x86-64 或 ARM64 的 Linux；这里是 $("$python" --version)，$(uname -m)。"
 else
     "$python" -c 'import ensurepip' 2>/dev/null ||
         stop '缺少 python3-venv，请先执行：sudo apt-get install -y python3-venv'
-    "$folder/bin/python" -m pip --version >/dev/null 2>&1 || "$python" -m venv --clear "$folder"
+    is_usable || "$python" -m venv --clear "$folder"
     set --
     cure='请检查网络；内网可用 PIP_INDEX_URL=… 指定镜像，或改用离线安装包（make bundle）。'
     echo '正在安装依赖，约需半分钟……'

@@ -29,7 +29,7 @@ def same_person(now: Person, before: Person | None, columns: Collection[str]) ->
     if before is None:
         return now
     kept = _OF_PEOPLE | (_OF_MEMBERS if now.branch == before.branch else {})
-    changed = {
+    changed: dict[str, Any] = {
         "elsewhere": _accounts(now, before, columns),
         "exempt": _dates(now.exempt, before.exempt, "免除", columns),
         "mobile": _dates(now.mobile, before.mobile, "流动", columns),

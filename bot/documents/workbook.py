@@ -88,10 +88,8 @@ def read_tables(path: Path) -> dict[str, Table]:
     without_value = limits.check(path).without_value()
     try:
         with CalamineWorkbook.from_path(str(path)) as book:
-            return {
-                name: list(_cells(book.get_sheet_by_name(name), without_value.get(name, {})))
-                for name in book.sheet_names
-            }
+            sheets = (book.get_sheet_by_name(name, load_merged_cells=False) for name in book.sheet_names)
+            return {one.name: list(_cells(one, without_value.get(one.name, {}))) for one in sheets}
     except (CalamineError, OSError, ValueError):
         raise BadWorkbook("文件已损坏，读不出来，请在 Excel 里打开并另存为 .xlsx") from None
 

@@ -8,8 +8,8 @@ from sqlalchemy.engine import Connection, make_url
 
 QUEUE, TASK = "delivery", "deliver"
 _DEFER = (
-    "SELECT procrastinate_defer_jobs_v1(ARRAY[ROW("
-    f"'{QUEUE}', '{TASK}', 0, NULL, NULL, '{{}}'::jsonb, NULL)::procrastinate_job_to_defer_v1])"
+    "SELECT procrastinate_defer_jobs_v2(ARRAY[ROW("
+    f"'{QUEUE}', '{TASK}', 0, NULL, NULL, '{{}}'::jsonb, NULL, NULL)::procrastinate_job_to_defer_v2])"
 )
 
 

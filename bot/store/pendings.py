@@ -76,9 +76,8 @@ class Pendings:
             self._nothing_at = address
             return None
         kept: dict[str, Any] = dict(zip(_NAMES, rows[0], strict=True))
-        return Pending(
-            **kept | {name: kept[name] or "" for name in ("shown", "question", "name_into", "fills")}
-        )
+        kept |= {name: kept[name] or "" for name in ("shown", "question", "name_into", "fills")}
+        return Pending(**kept)
 
     def put(self, pending: Pending) -> Pending | None:
         """Keep it; returns the one it replaces."""

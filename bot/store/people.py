@@ -300,8 +300,8 @@ def _plain(branch: Branch) -> Columns:
 
 def _branch(row: Columns) -> Branch:
     del row["position"]
-    texts = {name: row[name] or "" for name in ("short_name", "department")}
-    return Branch(**(row | texts))
+    row |= {name: row[name] or "" for name in ("short_name", "department")}
+    return Branch(**row)
 
 
 def _member_values(person: Person, position: int) -> Columns:

@@ -193,7 +193,10 @@ def test_the_line_that_shows_how_is_right_and_is_no_record(kind: str) -> None:
 def test_one_thing_has_one_name_in_all_of_them() -> None:
     def headings(kind: str, sheet: str) -> set[str]:
         with CalamineWorkbook.from_filelike(BytesIO(IMPORTS[kind].blank())) as book:
-            return {str(cell).rstrip("*") for cell in book.get_sheet_by_name(sheet).to_python()[0]}
+            return {
+                str(cell).rstrip("*")
+                for cell in book.get_sheet_by_name(sheet, load_merged_cells=False).to_python()[0]
+            }
 
     of_list = headings("findings", "问题清单")
     assert of_list - headings("ledger", "问题整改") == {"序号", "检查人", "扣分"}

@@ -15,7 +15,10 @@ from tests.documents.test_exports import exported
 def sheets(house: House) -> dict[str, dict[object, dict[object, object]]]:
     """Sheet, name, column."""
     with CalamineWorkbook.from_path(str(exported(house, "考勤表", "--branch", THIRD))) as book:
-        each = {name: book.get_sheet_by_name(name).to_python() for name in book.sheet_names}
+        each = {
+            name: book.get_sheet_by_name(name, load_merged_cells=False).to_python()
+            for name in book.sheet_names
+        }
     return {
         name: {row[1]: dict(zip(header, row, strict=True)) for row in rows}
         for name, (header, *rows) in each.items()

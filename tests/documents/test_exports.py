@@ -45,7 +45,7 @@ def exported(house: House, document: str, *more: str) -> Path:
 
 def sheet(file: Path) -> list[list[object]]:
     with CalamineWorkbook.from_path(str(file)) as book:
-        return [list(row) for row in book.get_sheet_by_index(0).to_python()]
+        return [list(row) for row in book.get_sheet_by_index(0, load_merged_cells=False).to_python()]
 
 
 @pytest.mark.parametrize("document", COLUMNS)

@@ -129,7 +129,7 @@ async def test_the_workbook_comes_back_with_its_faults_marked(office: Browser, r
     assert "%E6%A0%87%E5%87%BA%E9%94%99%E5%A4%84" in answer.headers["Content-Disposition"]
     data = await answer.read()
     with CalamineWorkbook.from_filelike(BytesIO(data)) as book:
-        assert book.get_sheet_by_name("党员").to_python() == [HEADER, *LINES]
+        assert book.get_sheet_by_name("党员", load_merged_cells=False).to_python() == [HEADER, *LINES]
     again = await office.upload("/board/import", data, kind="roster")
     assert "有1处要改" in await again.text()
 

@@ -29,7 +29,9 @@ def read_workbook(path: Path) -> dict[str, list[Row]]:
     book = CalamineWorkbook.from_path(str(path))
     sheets: dict[str, list[Row]] = {}
     for name in book.sheet_names:
-        header, *rows = book.get_sheet_by_name(name).to_python(skip_empty_area=False) or [[]]
+        header, *rows = book.get_sheet_by_name(name, load_merged_cells=False).to_python(
+            skip_empty_area=False
+        ) or [[]]
         bare = [bare_header(str(cell)) for cell in header]
         sheets[name] = [dict(zip(bare, row, strict=True)) for row in rows if any(text(cell) for cell in row)]
     return sheets
