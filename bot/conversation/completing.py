@@ -108,6 +108,8 @@ def of_the_last_deed(
     changed = {slot for slot, value in before.slots.items() if now.slots.get(slot) != value}
     if changed and not said.says(Cue.PUTS_RIGHT):
         return None
+    if changed and said.says(Cue.TAKES_BACK_THAT_ONE):
+        return None
     if own.mark is not None and "date" in changed and not _is_a_study_day(message, now):
         return None  # 那次是12号: nothing of the session at which he has signed in
     whole = Reading(now.intent, {**now.slots, INSTEAD: True})

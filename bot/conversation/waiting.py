@@ -11,6 +11,7 @@ from zlib import crc32
 
 from bot.chat import Button, Card, Reply
 from bot.conversation import in_a_group, meanwhile, set_aside
+from bot.conversation.completing import INSTEAD
 from bot.conversation.router import Message, Proposal
 from bot.language.choice.offering import SAY_YES
 from bot.language.context.among_cards import BOTH
@@ -284,6 +285,8 @@ def dropped(pending: Pending) -> str:
         return "好的，提醒还在。"
     if pending.readings and all(kept["slots"].get("what") == NOT_OUT for kept in pending.readings):
         return "好的，通知没有改动，到时照发。不发了请说“取消这条通知”。"
+    if any(kept["slots"].get(INSTEAD) for kept in pending.readings):
+        return "好的，没有更正，原来的登记还在。"
     return f"已取消，“{pending.shown}”{_not_done(pending)}。" if pending.shown else "好的，没有登记。"
 
 

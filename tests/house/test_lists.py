@@ -3,6 +3,7 @@
 from dataclasses import fields
 from datetime import date, datetime
 from pathlib import Path
+from types import UnionType
 
 import pytest
 
@@ -22,9 +23,13 @@ SAMPLES = {
 }  # fmt: skip
 
 
+def _called(kind: object) -> str:
+    return str(kind if isinstance(kind, UnionType) else getattr(kind, "__name__", kind))
+
+
 @pytest.mark.parametrize("kind", refusal.Refusal.__subclasses__(), ids=lambda kind: kind.__name__)
 def test_every_refusal_has_words(kind: type[refusal.Refusal]) -> None:
-    facts = {field.name: SAMPLES[str(getattr(field.type, "__name__", field.type))] for field in fields(kind)}
+    facts = {field.name: SAMPLES[_called(field.type)] for field in fields(kind)}
     sentence = refusals.sentence(kind(**facts))
     assert sentence.endswith(("。", "”。"))
     assert "！" not in sentence

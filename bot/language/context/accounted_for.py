@@ -7,7 +7,7 @@ Whatever is written at once has to account for the whole message: any one of the
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import date, timedelta
 
 from bot.domain.activity import Event, Reason
 from bot.language.context.plainly import CLAUSE
@@ -26,6 +26,7 @@ from bot.language.weighed.rivals import Rival, all_named, is_in
 _TELL_WHY = frozenset(
     {Intent.SUBMIT_ITEM, Intent.RETURN_ITEM, Intent.OBJECT_ITEM, Intent.EXTEND_ITEM, Intent.REFUSE}
 )
+A_MONTH = timedelta(days=31)
 A_BREATH = 24
 """So many characters are dictated without a pause before a second matter creeps in."""
 
@@ -175,6 +176,12 @@ _UNTIL = phrase(f"假到{DAY}|这几天|{NUMBER}天都")
 _AFTERWARDS = phrase("[补没忘误]")
 
 
+def _is_a_long_leave(told: Reckoning) -> bool:
+    """拖了大半年…下周三住院: a length of the story may have become that of the leave, and a slip there costs months."""
+    stretches = (one.slots for one in told.leaves if {"from", "to"} <= one.slots.keys())
+    return any(date.fromisoformat(one["to"]) - date.fromisoformat(one["from"]) > A_MONTH for one in stretches)
+
+
 def _may_be_of_other_days(told: Reckoning) -> bool:
     """A day that is over, or that nobody named; a stretch where one session is named, or one day where several are."""
     said = told.said
@@ -278,6 +285,7 @@ SIGNS: tuple[Callable[[Reckoning], bool], ...] = (
     _has_words_between_deeds,
     _gives_two_reasons,
     _may_be_another_ones,
+    _is_a_long_leave,
     _may_be_of_other_days,
     _passes_over_a_study,
     _lies_outside_its_time,

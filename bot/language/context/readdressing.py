@@ -33,7 +33,8 @@ MAY_READDRESS = phrase(
 )
 _TO = "(?:发给?|通知|给|告诉|提醒|催)"
 _ONE = "([^，。；]{1,30}?)"
-_OFF = f"(?:不[用要必]|别|不)(?:再)?{_TO}"
+_NEED_NOT = "(?:先|暂时)?(?:不[用要必]|不需要|没必要|别|不)再?"
+_OFF = f"{_NEED_NOT}{_TO}"
 _NOT_TO_ALL = f"(?:不用|别|不要?)(?:群发|{_TO}(?:大家|所有人|全体))了?"
 _HIM = "[他她][们俩]?"
 _NEEDS_NONE = f"(?:已经?)?(?:[交补写][过完]?|知道|我?[说讲]过|在?(?:{away.REASON})|请了?假|不在)了?"
@@ -56,6 +57,7 @@ _CHANGES = tuple(
         ("only", f"[就只]{_ONE}(?:就[行好])?"),
         ("on", f"{_ONE}(?:漏了|都[要得]{_TO})"),
         ("off", f"(?:去掉|删掉|除了|{_OFF}){_ONE}"),
+        ("off", f"{_NEED_NOT}[给跟和]{_ONE}(?:发|说|讲)"),
         ("off", f"把?{_ONE}(?:已经[^，。]{{1,6}}，?)?[就先也]?(?:去掉|删掉|除外|{_OFF}|不用)"),
         ("off", f"{_ONE}都?{_NEEDS_NONE}[， ]?就?(?:{_OFF}{_HIM}|(?:不用|别)给{_HIM}发)"),
         ("on", f"(?:[再还也]要?{_TO}一?下?|再?加[上个]?|还有|漏了){_ONE}"),
@@ -161,7 +163,7 @@ def _reworded(text: str, words: str) -> str | None:
 def _next_change(said: Said, at: int, whom: _Whom, words: str) -> tuple[_Whom | None, int]:
     for how, pattern in _CHANGES:
         found = pattern.match(said.words, at)
-        rows = [whole_row(one, said) for one in found.groups()] if found else []
+        rows = [_row(one, said, whom) for one in found.groups()] if found else []
         if found is not None and all(rows):
             is_addressed = set(named_in(rows[0]) or [""]) <= set(named_in(whom.circles))
             if (
@@ -173,6 +175,11 @@ def _next_change(said: Said, at: int, whom: _Whom, words: str) -> tuple[_Whom | 
                 return None, at  # the words are to be changed
             return _changed(how, whom, rows), found.end()
     return None, at
+
+
+def _row(words: str, said: Said, whom: _Whom) -> list[Values]:
+    """Who is on the card is known by his name, of whichever branch he is."""
+    return [{TO: PASSED_ON, "names": [words]}] if words in named_in(whom.circles) else whole_row(words, said)
 
 
 def _changed(how: str, whom: _Whom, rows: list[list[Values]]) -> _Whom | None:

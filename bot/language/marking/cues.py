@@ -267,6 +267,7 @@ class Cue(Shade):
     RESTORES = "还是[得要]?请[吧啊。]*$|^(?!.*提醒).*(?:恢复|撤错|不该撤|没让你撤|别撤)"
     TAKE_IT_BACK = "撤(?:回来|回|掉|了|销)[吧啊。！]*$"
     TAKES_BACK = "撤"
+    TAKES_BACK_THAT_ONE = "[是要]撤[^，。]*$|撤的是"  # 不对，是撤25号的: no new day for the last record
     WHAT_HE_ASKED = "(?:问|查|要看?)的(?:不)?是|我是(?:想|在)?[问查]"
     """我问的是党小组会: an answer is put right, and no record."""
     ANOTHER_KIND_OF_RECORD = "不是(?:补学|请假|学习)|上[回次]那|志愿|共建|微党课|谈心|党费"

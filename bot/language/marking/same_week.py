@@ -45,7 +45,27 @@ def in_their_week(text: str, marks: Marks) -> str:
             if found := way.match(text, at):
                 text = text[: found.start("next")] + _of_that_week(found, marks) + text[found.end() :]
         at += 1
-    return _under_its_heading(text, marks)
+    return _under_its_heading(_put_right(text, marks), marks)
+
+
+_PUT_RIGHT = phrase(
+    f"(?<![到至])(?P<first>{DAY})[^{DAY[1:-1]}{PERIOD[1:-1]}]*?(?:不对|不行|[说记]错了|等[下等]|口误)(?P<rest>[^{PERIOD[1:-1]}]*)"
+)
+_A_DAY = phrase(DAY)
+
+
+def _put_right(text: str, marks: Marks) -> str:
+    """下周三党课，不对，周四: the weekday is taken back, and not its week. It is shown first."""
+    found = _PUT_RIGHT.search(text)
+    first = marks.value(found["first"]) if found else None
+    if found is None or first is None or first.weekday is None or first.week not in (1, 2):
+        return text
+    for mark in _A_DAY.findall(found["rest"]):
+        day = marks.value(mark)
+        if not (day.weekday and day.is_bare):
+            break
+        text = text.replace(mark, _marked(replace(day, week=first.week, worked_out=True), marks))
+    return text
 
 
 def _each_by_its_name(found: re.Match[str], marks: Marks) -> str:

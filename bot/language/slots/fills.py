@@ -37,7 +37,7 @@ from bot.language.slots.home_study import at_home_instead
 from bot.language.slots.item_matters import belonging, item_matter, names_an_objection, objection_settled
 from bot.language.slots.leave_counted import each_by_its_date
 from bot.language.slots.leave_days import is_one_stretch
-from bot.language.slots.leave_story import without_the_days_of_its_reason
+from bot.language.slots.leave_story import without_days_gone_by, without_the_days_of_its_reason
 from bot.language.slots.lengths import without_other_lengths
 from bot.language.slots.no_strays import loses_one_end, loses_what_is_tied
 from bot.language.slots.pauses import with_pauses
@@ -352,6 +352,7 @@ def prepared(said: Said, intent: Intent) -> Said:
         if intent is Intent.LEAVE
         else said
     )
+    said = without_days_gone_by(said) if intent is Intent.LEAVE else said
     said = without_other_hours(said) if intent is Intent.PLAN_MEETING else said
     said = plainly_told(said) if intent is Intent.LOG_MEETING else said
     said = without_asides(said) if intent in (Intent.LOG_MEETING, Intent.AMEND) else said

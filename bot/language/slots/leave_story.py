@@ -1,7 +1,7 @@
 """明天学习请假，要准备下周的党课: days and meetings in the reason are not those that the leave is for [decision 79]."""
 
 import re
-from datetime import date
+from datetime import date, timedelta
 
 from bot.domain.activity import Event
 from bot.language.marking.days import Tense
@@ -61,3 +61,18 @@ def _as_a_reason(said: Said, clause: str, request: re.Match[str]) -> str:
     if is_over or is_elsewhere:
         return _A_DAY_OR_SESSION.sub(as_words, clause)
     return _NO_SESSION.sub(as_words, _OF_HIS_WORK.sub(as_words, _OF_A_THING.sub(as_words, clause)))
+
+
+LATELY = timedelta(days=2)
+"""昨天 and 前天 are weighed well as they stand (weighed/sifting.py)."""
+_MAY_BE_OF_THE_PAST = phrase(f"[补忘没起始]|到{DAY}|[至~-]|{DAY}[、和跟]?{DAY}")
+
+
+def without_days_gone_by(said: Said) -> Said:
+    """24号请假，号是上个月28号挂的: beside a day to come, one that is over tells the story, unless leave is asked for it."""
+    days = {mark: said.part(mark).glance(Tense.FUTURE) or said.today for mark in re.findall(DAY, said.text)}
+    if not days or max(days.values()) <= said.today or said.has(_MAY_BE_OF_THE_PAST):
+        return said
+    story = "".join(one for one in _CLAUSE.findall(said.text) if "假" not in one)
+    gone = [mark for mark in days if days[mark] < said.today - LATELY and mark in story]
+    return said.part(said.text.translate({ord(mark): said.marks.plain(mark) for mark in gone}))

@@ -10,7 +10,9 @@ from bot.language.marking.said import Said
 from bot.language.marking.turns import CLAUSE, TURNS
 from bot.language.phrase import phrase
 
-HAS_LASTED = phrase(f"(?<![请休批])了(?:快|都|有)?{LENGTH}|{LENGTH}多?(?:了|没|[以之]?前)")
+HAS_LASTED = phrase(
+    f"(?<![请休批])了(?:快|都|有|[大小好]|将?近|差不多|整整|足足)?{LENGTH}|{LENGTH}多?(?:了|没|[以之]?前)"
+)
 """等了一个月了, 半个月前挂的号: how long something has been is not how long is asked for."""
 
 _EACH = phrase(f"(?P<all>[^，。；]+?)，?各(?:自?学习?|[看读])?了?(?P<length>{LENGTH})")

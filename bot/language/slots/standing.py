@@ -46,12 +46,18 @@ def standing(said: Said) -> list[Reading]:
             branch=said.branch_name(),
             year=said.year(),
             aspect=(aspect := said.aspect()),
-            indicator=said.indicator() if aspect is None and not _ALL_AND_WHETHER.match(said.text) else None,
+            indicator=said.indicator() if aspect is None and not _wants_all(said) else None,
             detail=next((detail for detail, cue in _DETAILS.items() if said.says(cue)), None),
         )
     ]
 
 
+def _wants_all(said: Said) -> bool:
+    return _ALL_AND_WHETHER.match(said.text) is not None or _OF_THE_WHOLE.search(said.words) is not None
+
+
+_OF_THE_WHOLE = phrase("[少几]分[，、 ]?几颗?星|(?:要|看|问的是)总分")
+"""No indicator has stars, or a total."""
 _WHAT_FOR = phrase("，(?:我[要好]?[^，。？]{2,8}用|(?:以便|用于|用来)[^，。？]{2,10})。?$")
 """我核对台账用 asks for no indicator."""
 _ALL_AND_WHETHER = phrase(
