@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from datetime import datetime
 from functools import cache, lru_cache, partial
 
@@ -125,6 +124,7 @@ class Reader:
         self._refrains: dict[Position, Understanding] = {}
         self._taught = Taught(roster, self.whole)
         self._closely = lru_cache(OF_ONE_TURN)(self._closely_anew)
+        self._as_typed = lru_cache(OF_ONE_TURN)(self._as_typed_anew)
         self._as_marked = lru_cache(OF_ONE_TURN)(self._marked_anew)
 
     def read(self, text: str, speaker: Person, at: datetime) -> Understanding:
@@ -167,7 +167,7 @@ class Reader:
                 return words
         return text
 
-    def _as_typed(self, text: str, speaker: Person, at: datetime) -> Understanding:
+    def _as_typed_anew(self, text: str, speaker: Person, at: datetime) -> Understanding:
         position = alike(text, speaker, at)
         known = self._refrains.get(position)
         if known is not None:
@@ -336,8 +336,7 @@ class Reader:
 
     def marked(self, text: str, speaker: Person, at: datetime) -> Said:
         """A message with everything that is known in it marked."""
-        known = self._as_marked(text, speaker, at)
-        return replace(known, marks=known.marks.copy(), questions=[])  # whoever reads it adds to both
+        return self._as_marked(text, speaker, at).copy()
 
     def _marked_anew(self, text: str, speaker: Person, at: datetime) -> Said:
         return self._marked(clean(text), speaker, at, Marks())

@@ -67,7 +67,7 @@ class Marks:
     __slots__ = ("_count", "_surfaces", "_values")
 
     def __init__(self) -> None:
-        self._count = [0] * len(MarkKind)
+        self._count = [0] * len(_KINDS)
         self._values: dict[str, Any] = {}
         self._surfaces: dict[str, str] = {}
 

@@ -113,6 +113,10 @@ class Said:
         """The same sentence, to be read on trial: what that would ask is not asked."""
         return self._but(questions=[])
 
+    def copy(self) -> "Said":
+        """For one more reader, who adds marks and questions of his own."""
+        return self._but(marks=self.marks.copy(), questions=[])
+
     def with_departments(self) -> "Said":
         """With departments for their branches, unless a branch is named as one."""
         if "支部" in self.marks.plain("".join(re.findall(BRANCH, self.text))):

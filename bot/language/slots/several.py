@@ -207,13 +207,12 @@ def _without_mere_study(said: Said) -> Said:
     if not any(said.marks.value(found[0]).event for found in named):
         return said
     text = said.text
-    for found in mentions:
-        behind = re.split(EVENT, said.text[found.end() :])[0]
+    for found in (one for one in mentions if one not in named):
+        behind = re.split(EVENT, said.text[found.end() :], maxsplit=1)[0]
         told, full_stop, _ = behind.partition("。")
         is_over = full_stop or _THEN_ANOTHER.search(told)
         is_held = counts_heads(told) or (is_over and EVERYONE.match(told)) or _is_held_with_it(said, found)
-        is_held = is_held or _is_told_of(said, found)
-        if found not in named and not is_held:
+        if not is_held and not _is_told_of(said, found):
             text = text.replace(found[0], said.marks.plain(found[0]))
     return said if text == said.text else said.part(text)
 
@@ -228,11 +227,12 @@ def _is_held_with_it(said: Said, study: re.Match[str]) -> bool:
 def _is_told_of(said: Said, study: re.Match[str]) -> bool:
     """下午学习，全到; 学习缺刘洋: on a day of study it has no object, and a roll of its own."""
     before, behind = said.text[: study.start()], said.text[study.end() :]
-    its_words = re.split(EVENT, behind)[0]
+    its_words = re.split(EVENT, behind, maxsplit=1)[0]
+    if not _NO_OBJECT.match(behind) or _THE_REST.match(its_words) or not has_a_roll(its_words):
+        return False
     of_others = _EACH_WITH_ITS_WORDS.findall(f"{before}，{behind.removeprefix(its_words)}")
     is_another_told = any(has_a_roll(one) or _WAS_NOT_HELD.search(one) for one in of_others)
-    is_named_alone = is_another_told and not _GOES_ELSEWHERE.search(before) and not _THE_REST.match(its_words)
-    if not is_named_alone or not _NO_OBJECT.match(behind) or not has_a_roll(its_words):
+    if not is_another_told or _GOES_ELSEWHERE.search(before):
         return False
     days = re.findall(DAY, before)
     return said.calendar.is_study_friday(said.part("".join(days[-1:])).glance(Tense.PAST) or said.today)

@@ -115,7 +115,7 @@ FITS = 0.5
 
 
 def _accounts(whole: Tally) -> Iterator[Account]:
-    of_names: dict[str, Likely] = {}
+    of_names: dict[str, tuple[Likely, dict[int, str]]] = {}
     spoken_for = shipped("everyone").weighed(*of_everyone(whole))
     all_came = spoken_for[EVERYONE] - spoken_for[SOME]
     for weight, numbers in _ways_of_numbers(whole):
@@ -124,10 +124,10 @@ def _accounts(whole: Tally) -> Iterator[Account]:
             gap = "unknown"  # 应到11实到11，A请假: what contradicts itself is asked about
         if gap not in of_names:
             table = shipped("names")
-            of_names[gap] = {place: table.weighed(*of_name(whole, place, gap)) for place in whole.names}
-        likely = of_names[gap]
+            likely = {place: table.weighed(*of_name(whole, place, gap)) for place in whole.names}
+            of_names[gap] = likely, _parts_of_names(whole, likely, gap)
+        likely, names = of_names[gap]
         counted = {"present", "leave", "absent"} & set(numbers.values())
-        names = _parts_of_names(whole, likely, gap)
         away = {whole.person(place) for place, part in names.items() if part == AWAY}
         if away or counted:
             fits = FITS * _fit(whole, numbers, len(away))

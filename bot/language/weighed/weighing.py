@@ -9,7 +9,7 @@ from functools import lru_cache
 from importlib.resources import files
 from itertools import accumulate
 from math import sqrt
-from operator import add, lshift
+from operator import add
 from string import ascii_lowercase, ascii_uppercase
 
 from bot.language.marking.marks import MarkKind, codes_of
@@ -29,8 +29,6 @@ _LETTERED = {
     **str.maketrans(f"{ascii_uppercase}\n", f"{ascii_lowercase}/"),
     **{code: ord(letter) for kind, letter in _LETTERS.items() for code in codes_of(kind)},
 }
-_LANES = tuple(range(0, 32 * 256, 32)).__getitem__
-"""Where each answer begins in a sum of them all."""
 _SHELF = 15
 """Keys that differ in so many last bits only stand on one shelf."""
 
@@ -112,9 +110,10 @@ class Table:
         if at == end or keys[at] != key:
             return 0
         first, last = self._starts[at], self._starts[at + 1]
-        if last - first == 1:
-            return self._steps[first] << 32 * self._for[first]
-        return sum(map(lshift, self._steps[first:last], map(_LANES, self._for[first:last])))
+        row = 0
+        for one in range(first, last):
+            row += self._steps[one] << 32 * self._for[one]
+        return row
 
 
 def key_of(feature: str, room: int) -> int:
@@ -184,5 +183,6 @@ _DENIED = phrase("[不没别莫甭勿未无冇]([^，。 ]{1,4})")
 
 def bearings(text: str) -> list[str]:
     """What pieces do not show: with what each clause begins and ends, and what stands behind a no."""
-    edges = (edge for clause in _CLAUSE.findall(text) for edge in (f"|{clause[0]}", f"{clause[-1]}|"))
-    return list(dict.fromkeys([*edges, *(f"¬{one}" for one in "".join(_DENIED.findall(text)))]))
+    found = [edge for clause in _CLAUSE.findall(text) for edge in (f"|{clause[0]}", f"{clause[-1]}|")]
+    found += [f"¬{one}" for one in "".join(_DENIED.findall(text))]
+    return list(dict.fromkeys(found))
