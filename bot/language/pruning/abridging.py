@@ -87,6 +87,10 @@ def _may_replace(message: Wordy, cut: Cut, anew: Understanding) -> bool:
     as_said = message.read
     if _WANTS_A_REMINDER.search(message.left_out(cut)) and not cut.moves:
         return False  # no intent stands for that, so it would not be missed
+    if not any(message.turns) and _is_leave_afterwards(anew, message) > _is_leave_afterwards(
+        as_said, message
+    ):
+        return False  # 号是上个月28号挂的 puts no day right
     if _deeds(anew):
         is_told_apart = as_said.turned and len(as_said.readings) > len(anew.readings)
         return not is_told_apart and (anew.asked is None or not anew.asked.choices)
@@ -97,6 +101,11 @@ def _may_replace(message: Wordy, cut: Cut, anew: Understanding) -> bool:
     was_a_guess = as_said.asked is not None and bool(as_said.asked.choices)
     is_no_deed_after_all = now == {Intent.OTHER} and bool(_deeds(as_said))
     return anew.asked is None and not was_a_guess and (now <= then or is_no_deed_after_all)
+
+
+def _is_leave_afterwards(read: Understanding, message: Wordy) -> bool:
+    today = str(message.said.today)
+    return any(one.intent is Intent.LEAVE and one.slots.get("date", today) < today for one in read.readings)
 
 
 def _risks_much(message: Wordy, best: Abridged) -> bool:
