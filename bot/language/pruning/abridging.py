@@ -91,6 +91,8 @@ def _may_replace(message: Wordy, cut: Cut, anew: Understanding) -> bool:
         as_said, message
     ):
         return False  # 号是上个月28号挂的 puts no day right
+    if cut.moves and _exchanges_two(as_said) and not any(message.turns[1:]):
+        return False  # 记错了，王芳到了，没来的是李强: the slip is in the record, and not in the message
     if _deeds(anew):
         is_told_apart = as_said.turned and len(as_said.readings) > len(anew.readings)
         return not is_told_apart and (anew.asked is None or not anew.asked.choices)
@@ -106,6 +108,12 @@ def _may_replace(message: Wordy, cut: Cut, anew: Understanding) -> bool:
 def _is_leave_afterwards(read: Understanding, message: Wordy) -> bool:
     today = str(message.said.today)
     return any(one.intent is Intent.LEAVE and one.slots.get("date", today) < today for one in read.readings)
+
+
+def _exchanges_two(read: Understanding) -> bool:
+    """One came after all, and another did not."""
+    amends = (one.slots for one in read.readings if one.intent is Intent.AMEND)
+    return any("names" in one and ("leave" in one or "absent" in one) for one in amends)
 
 
 def _risks_much(message: Wordy, best: Abridged) -> bool:
