@@ -37,6 +37,8 @@ def _stands(message: Message, work: Work) -> Reply:
         return Reply(_as_written(message, last, work))
     if replies.has_kept_no_file(last.shown):
         return Reply("知道了。照片和文件我这里没有保存，请支部自己留存；已经登记的不受影响。")
+    if replies.is_a_verdict_given(last.shown):
+        return Reply(f"刚才办的是：\n{last.shown}")
     if replies.has_taken_back(last.shown):
         return Reply(f"刚才{last.shown.splitlines()[0]}不用再跟谁说。")
     return Reply(_NOT_WRITTEN.get(last.before, "").format(last.shown.partition("\n")[0]))

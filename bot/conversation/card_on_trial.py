@@ -50,6 +50,7 @@ class CardOnTrial:
         if now.wrote or len(now.waits) != len(self.shown.readings):
             return False
         looks_so = how_it_went.rows_of_a_card(now.reply.text)[: len(now.waits)] == list(self.shown.lines)
+        looks_so = looks_so and "note" not in self.changed(now)  # a reason stands in a line of its own
         is_of_its_kind = [one.intent for one in now.waits] == [one.intent for one in self.shown.readings]
         return looks_so or (is_of_its_kind and not self.changed(now))
 

@@ -81,10 +81,21 @@ def not_the_card(
     if not pending.shown:
         return None
     waits, says_not_that = waiting.waits(pending), bool(instead_of_that(clean(message.text)))
+    if settled is not None and _comes_after_all(message, alone, waits, settled):
+        return message, alone
     aside = settled is not None and settled.how is Settles.ASIDE
     turned_down = says_not_that and (aside or waits.readings[0].intent is Intent.NOTIFY)
     unchanged = settled is not None and is_as_before(settled, pending)
     return in_its_place(message, alone, waits) if turned_down or unchanged else None
+
+
+def _comes_after_all(message: Message, alone: Understanding, waits: Waiting, settled: Settled) -> bool:
+    """不去了，明天照常参加学习, beside the card of a reminder for another day: that no is not said to the card."""
+    (own, *_), (card, *_) = alone.readings, waits.readings
+    if settled.how is not Settles.CANCEL or card.slots.get("what") != "remind_me":
+        return False
+    is_of_another_day = own.slots.get("date") not in (None, card.slots.get("date"))
+    return own.intent is Intent.REVOKE and is_of_another_day and not speaks_of_reminding(message.text)
 
 
 def is_of_more_problems(alone: Understanding, waits: Waiting) -> bool:
