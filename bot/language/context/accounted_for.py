@@ -179,7 +179,9 @@ _AFTERWARDS = phrase("[补没忘误]")
 def _is_a_long_leave(told: Reckoning) -> bool:
     """拖了大半年…下周三住院: a length of the story may have become that of the leave, and a slip there costs months."""
     stretches = (one.slots for one in told.leaves if {"from", "to"} <= one.slots.keys())
-    return any(date.fromisoformat(one["to"]) - date.fromisoformat(one["from"]) > A_MONTH for one in stretches)
+    return any(
+        date.fromisoformat(one["to"]) - date.fromisoformat(one["from"]) >= A_MONTH for one in stretches
+    )
 
 
 def _may_be_of_other_days(told: Reckoning) -> bool:
