@@ -273,7 +273,7 @@ def record(meeting: Activity) -> str:
     """All that is kept of it, but the names of who was away."""
     facts = (
         ("地点", meeting.place),
-        ("主题", meeting.topic or "没有登记"),
+        ("主题", "；".join(filter(None, (meeting.topic, *meeting.more_topics))) or "没有登记"),
         ("主持", meeting.chair),
         ("主讲", listed(meeting.lecturers)),
         ("记录", meeting.recorder),

@@ -8,7 +8,7 @@ from decimal import Decimal
 from bot import wording
 from bot.affairs import kept, problems
 from bot.affairs.applications import year_applied_for
-from bot.affairs.ranking import LISTED, answer, side_by_side
+from bot.affairs.ranking import LISTED, answer, places_told, side_by_side, within_the_places
 from bot.chat import Reply
 from bot.conversation.router import Audience, Handler, Message, Router
 from bot.conversation.slots import event_of, period_of
@@ -16,10 +16,8 @@ from bot.domain import permissions
 from bot.domain.activity import COUNTED, EVENT_NAMES, Activity, State
 from bot.domain.case import Case, Stage
 from bot.domain.ledger import Application
-from bot.domain.rating import places_for
 from bot.domain.rectification import SEVERITY_NAMES
 from bot.domain.scoring import Standing
-from bot.domain.standard import Standard
 from bot.language.intents import Intent
 from bot.language.marking.problem_cues import ProblemCue
 from bot.store.work import Work
@@ -50,7 +48,7 @@ def star_counts(message: Message, work: Work) -> Reply:
     counts += [f"未申报{unapplied}个"] if (unapplied := len(now) - many.total()) else []
     return Reply(
         f"{year}{len(now)}个支部照现在最高能评：{wording.listed(counts)}。\n"
-        f"{_places(standard, [one.applied for one in now])}{_beyond_the_places(standard, now)}\n"
+        f"{within_the_places(standard, now)}\n"
         f"要名单可以问“哪些支部能评{wording.star(quota.star)}”。{wording.DISCLAIMER}"
     )
 
@@ -64,7 +62,7 @@ def applications(message: Message, work: Work) -> Reply:
     for star in sorted({stars.get(one.name, 0) for one in message.roster.branches}, reverse=True):
         names = [one.name for one in message.roster.branches if stars.get(one.name, 0) == star]
         lines.append(f"{wording.star(star) if star else '没有申报'}{len(names)}个：{_some(names)}")
-    places = _places(message.house.standard, [stars.get(one.name) for one in message.roster.branches])
+    places = places_told(message.house.standard, [stars.get(one.name) for one in message.roster.branches])
     return Reply("\n".join([f"{year}年度各支部申报：", *lines, places]))
 
 
@@ -210,32 +208,6 @@ def _days_until_logged(meeting: Activity) -> int:
 
 
 # ---------------------------------------------------------------------- the sentences
-
-
-_BASES = {
-    "all_branches": "全部支部",
-    "applicants": "申报的支部",
-    "five_star_applicants": "申报这个星级的支部",
-}
-
-
-def _places(standard: Standard, applied: Sequence[int | None]) -> str:
-    quota = standard.quota
-    rule = f"按{_BASES[quota.base]}的{wording.number(quota.max_percent)}%算，小数不计"
-    return f"{wording.star(quota.star)}名额最多{places_for(standard, applied)}个（{rule}）。"
-
-
-def _beyond_the_places(standard: Standard, now: Sequence[Standing]) -> str:
-    """Said only where no tie would have to be broken."""
-    quota, places = standard.quota, places_for(standard, [one.applied for one in now])
-    rivals = [one for one in now if one.star_attainable == quota.star and not one.not_applied]
-    rivals.sort(key=lambda one: -one.final_attainable)
-    if len(rivals) <= places:
-        return ""
-    rule = f"超出名额的按综合分往下排，列为{wording.star(quota.overflow_to)}"
-    if places and rivals[places - 1].final_attainable == rivals[places].final_attainable:
-        return f"{rule}。"
-    return f"{rule}；照现在的最高可达，排在后面的是{_some([one.branch for one in rivals[places:]])}。"
 
 
 def _some(names: Sequence[str]) -> str:

@@ -11,6 +11,7 @@ from bot.documents.forms import FORMS
 from bot.domain import permissions
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.store.work import Work
 
 routes = Router()
@@ -35,11 +36,13 @@ def own_dues(message: Message, work: Work) -> Reply:
 @routes.on(Intent.HELP, title="党费怎么交", reads=True, about="paying", in_group=wording.IN_PRIVATE)
 def paying(message: Message, work: Work) -> Reply:
     sentence = f"党费不在我这里交。交多少、怎么交，请问{_keeper(message)}。"
-    if message.says(Cue.HOW_TO_PAY) and not message.says(Cue.HOW_MUCH):
+    if message.says(Cue.HOW_TO_PAY) and not message.says(DeedCue.HOW_DUES_ARE_RECKONED):
         return Reply(f"党费不在我这里交，请问{_keeper(message)}怎么交。要带话可以说“转告某某：……”。")
     answer = _with_the_rule(message, work, sentence)
     tells_how_much = any(word in answer.text for word in ("基数", "比例", "%", "百分之", "元"))
-    return answer if tells_how_much or not message.says(Cue.HOW_MUCH) else Reply(sentence)
+    if tells_how_much or not message.says(DeedCue.HOW_DUES_ARE_RECKONED):
+        return answer
+    return Reply(f"{_rates(message)}\n您的基数和金额我这里不记，请问{_keeper(message)}。党费不在我这里交。")
 
 
 @routes.on(Intent.HELP, title="组织关系和名册", reads=True, about="transfer", in_group=wording.IN_PRIVATE)
@@ -142,6 +145,16 @@ def beyond(message: Message, work: Work) -> Reply:
         f"这件事我这里查不到，也办不了，可以问{whom.to_ask(message)}。",
         aside="这件事我查不到，联系人已私信给您。",
     )
+
+
+def _rates(message: Message) -> str:
+    """[members 10]"""
+    rates = (
+        "离退休的按每月离退休费或养老金算：5000元及以下交0.5%，5000元以上交1%"
+        if message.says(DeedCue.RETIRED)
+        else "在职的按每月税后工资里相对固定的部分算：3000元及以下交0.5%，超过3000元到5000元交1%，超过5000元到1万元交1.5%，1万元以上交2%"
+    )
+    return f"按中组部2008年的党费规定，{rates}。"
 
 
 def _keeper(message: Message) -> str:

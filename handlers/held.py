@@ -135,14 +135,19 @@ def owed(message: Message, work: Work) -> Reply:
     if last >= today or first == last:
         first, last = date(today.year, 1, 1), date(today.year, 12, 31)
     missed = duties.unlogged(work, message.house, message.sender, branch, first, last, today)
-    missed = [one for one in missed if _of_the_group(message, one.event, one.whose)]
+    event = event_of(message)
+    missed = [
+        one for one in missed if event in (None, one.event) and _of_the_group(message, one.event, one.whose)
+    ]
     whose = f"{branch.name}{wording.stretch(first, last)}"
     also = [
         *_left_of_last_year(message, work, branch, (first, last)),
         *_beside_meetings(message, work, branch),
     ]
     if not missed:
-        return Reply("\n".join([f"{whose}到现在应开的会和学习都已登记。", *also]))
+        return Reply(
+            "\n".join([f"{whose}到现在应开的{EVENT_NAMES[event] if event else '会和学习'}都已登记。", *also])
+        )
     over = [one for one in missed if one.is_over(today)]
     coming = [one for one in missed if one not in over]
     lines = [

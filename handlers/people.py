@@ -12,6 +12,7 @@ from bot.domain import permissions
 from bot.domain.people import OFFICE_NAMES, Office, Person, Role, Status
 from bot.language.exactly.no_such_branch import NO_SUCH_BRANCH
 from bot.language.exactly.of_himself import OWN_GROUP
+from bot.language.exactly.which_ones import WITHOUT_A_POST
 from bot.language.exactly.whose_post import HIS_POST, OF_THE_ORGAN
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
@@ -99,6 +100,18 @@ def officers(message: Message, work: Work) -> Reply:
     return Reply("\n".join([f"{branch_of(message).name}：", *(lines or ["名册里还没有登记职务。"])]))
 
 
+@routes.on(Intent.WHOAMI, title="哪些支部没有这个职务", reads=True, about=WITHOUT_A_POST, in_group=IN_PRIVATE)
+def without_a_post(message: Message, work: Work) -> Reply:
+    del work
+    permissions.require_overseeing(message.sender)
+    office, roster = _post_named(message), message.roster
+    lacking = [one.name for one in roster.branches if not _holders(message, one.name, office)]
+    if not lacking:
+        return Reply(f"按名册，{len(roster.branches)}个支部都有{OFFICE_NAMES[office]}。")
+    names = wording.listed(lacking[:MOST_BRANCHES]) + "等" * (len(lacking) > MOST_BRANCHES)
+    return Reply(f"按名册，没有{OFFICE_NAMES[office]}的支部{len(lacking)}个：{names}。")
+
+
 @routes.on(Intent.WHOAMI, title="某人的职务", reads=True, about=HIS_POST, in_group=IN_PRIVATE)
 def his_post(message: Message, work: Work) -> Reply:
     """Who holds a post is known to all; of anybody else nothing is told."""
@@ -143,16 +156,22 @@ def expected(message: Message, work: Work) -> Reply:
 def _officers_of_each(message: Message) -> Reply:
     """各支部的组织委员: the post that is named, else the secretaries."""
     permissions.require_overseeing(message.sender)
-    today, named = message.today, message.particulars.posts
-    office = next((one for one in Office if OFFICE_NAMES[one] in named), Office.SECRETARY)
+    office = _post_named(message)
     branches = message.slots.get("branches") or [one.name for one in message.roster.branches]
-    lines = [f"{OFFICE_NAMES[office]}："]
-    for branch in branches[:MOST_BRANCHES]:
-        holders = (
-            one.name for one in message.roster.members(branch, today) if office in one.offices_on(today)
-        )
-        lines.append(f"{branch}：{wording.listed(holders) or '名册里没有'}")
+    lines = [f"{OFFICE_NAMES[office]}："] + [
+        f"{branch}：{wording.listed(_holders(message, branch, office)) or '名册里没有'}"
+        for branch in branches[:MOST_BRANCHES]
+    ]
     return Reply("\n".join([*lines, *["其余的请说“导出花名册”。"] * (len(branches) > MOST_BRANCHES)]))
+
+
+def _post_named(message: Message) -> Office:
+    return next((one for one in Office if OFFICE_NAMES[one] in message.particulars.posts), Office.SECRETARY)
+
+
+def _holders(message: Message, branch: str, office: Office) -> list[str]:
+    today = message.today
+    return [one.name for one in message.roster.members(branch, today) if office in one.offices_on(today)]
 
 
 def _of_all_branches(message: Message) -> Reply:

@@ -4,7 +4,16 @@ from dataclasses import replace
 
 from bot import wording
 from bot.affairs import kept
-from bot.affairs.ranking import Running, answer, last_ones, mean_of, place_of, side_by_side, those_with
+from bot.affairs.ranking import (
+    Running,
+    answer,
+    last_ones,
+    mean_of,
+    place_of,
+    side_by_side,
+    those_with,
+    within_the_places,
+)
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import year_meant
@@ -49,7 +58,10 @@ def ranking(message: Message, work: Work) -> Reply:
     last = message.says(ScoreCue.LAST_ONES) or message.slots.get("what") == "worst"
     if isinstance(compared, Running) and last and not message.says(ScoreCue.FIRST_ONES):
         return last_ones(compared, message.particulars.so_many_last)
-    return answer(compared, message.slots.get("star"))
+    star, standard = message.slots.get("star"), message.house.standard
+    if isinstance(compared, Running) and star == standard.quota.star:
+        return answer(compared, star, within_the_places(standard, compared.standings))
+    return answer(compared, star)
 
 
 @routes.on(

@@ -1,5 +1,6 @@
 """我的记录: what is kept about the one who asks."""
 
+from collections import Counter
 from datetime import date, timedelta
 from itertools import compress
 
@@ -64,6 +65,7 @@ def own_records(message: Message, work: Work) -> Reply:
     lines = [f"{wording.comrade(message.sender)}，{span}："]
     if what in ("all", "attendance"):
         lines += _tallies(mine, events)
+        lines += _by_kind(mine) if not events and last - first > A_MONTH else []
         lines += [_rate(message, mine)] if message.says(Cue.RATE) and mine else []
     if what in ("all", "hours"):
         lines.append(_hours(message, work, first, last) + _not_counted_yet(mine, message))
@@ -258,6 +260,13 @@ def _tallies(mine: list[tuple[Activity, Attendance]], events: list[Event]) -> li
         f"{EVENT_NAMES[event]}：{wording.presences(mark for one, mark in mine if one.event is event) or '没有您的登记'}。"
         for event in events
     ]
+
+
+def _by_kind(mine: list[tuple[Activity, Attendance]]) -> list[str]:
+    """For his summary of the year: what the sessions that he attended were."""
+    kinds = Counter(one.event for one, mark in mine if mark.presence in THERE)
+    each = (f"{EVENT_NAMES[event]}{kinds[event]}次" for event in Event if event in kinds)
+    return [f"参加了{wording.listed(each)}。"] * (len(kinds) > 1)
 
 
 def _rate(message: Message, mine: list[tuple[Activity, Attendance]]) -> str:

@@ -27,7 +27,8 @@ from bot.store.work import Work
 
 routes = Router()
 
-LONGEST = 10
+LONGEST, A_FEW_MORE = 10, 3
+"""So many are listed; a few more rather than a line that says that there are more."""
 YEARS_END = timedelta(days=31)
 
 Task = tuple[date, str]
@@ -54,9 +55,12 @@ def what_to_do(message: Message, work: Work) -> Reply:
             "\n".join([f"眼下没有要您办的事。{_to_attend(message, work)}", *watched]),
             aside=wording.IN_PRIVATE,
         )
-    lines = [text for _, text in tasks[: LONGEST * (2 if message.says(Cue.THE_REST_OF_THEM) else 1)]]
+    wants_more = message.says(Cue.THE_REST_OF_THEM)
+    most = LONGEST * (2 if wants_more else 1)
+    lines = [text for _, text in (tasks if len(tasks) <= most + A_FEW_MORE else tasks[:most])]
     if len(tasks) > len(lines):
-        lines.append(f"另有{len(tasks) - len(lines)}件，办完这些可以再问。")
+        how = "办完这些可以再问" if wants_more else "要看请说“其余的待办”"
+        lines.append(f"另有{len(tasks) - len(lines)}件，{how}。")
     return Reply(
         "\n".join([_head(message, len(tasks), len(decisions)), *lines, *watched]),
         aside="您要办的事已私信您。",

@@ -12,9 +12,10 @@ from bot.affairs.standings import is_still_to_be_rated
 from bot.chat import Reply
 from bot.domain import permissions
 from bot.domain.people import Person, Roster
-from bot.domain.rating import in_scope
+from bot.domain.rating import in_scope, places_for
 from bot.domain.refusal import NotAllowed
 from bot.domain.scoring import Standing
+from bot.domain.standard import Standard
 from bot.store.work import Work
 
 FEW = 3
@@ -74,7 +75,7 @@ def _of_last_year(roster: Roster, year: int, today: date) -> dict[str, int] | No
 # ---------------------------------------------------------------------- the sentences
 
 
-def answer(compared: Awarded | Running, star: int | None) -> Reply:
+def answer(compared: Awarded | Running, star: int | None, remark: str = "") -> Reply:
     """The branches in one message; with a star those alone that have it, or can still reach it."""
     if isinstance(compared, Awarded):
         return Reply(_awarded(compared, star))
@@ -83,8 +84,41 @@ def answer(compared: Awarded | Running, star: int | None) -> Reply:
         vetoed = sum(bool(now.vetoes) for now in compared.standings)
         why = f"{vetoed}个支部触及一票否决，原因请问“哪些支部一票否决”。" * bool(vetoed and star)
         return Reply(f"{_head(compared, star)}：没有。{why}")
-    lines = [_head(compared, star), *_lines(listed, compared.year), wording.DISCLAIMER]
-    return Reply("\n".join(lines), aside="各支部得分已私信您。")
+    lines = [_head(compared, star), *_lines(listed, compared.year), remark, wording.DISCLAIMER]
+    return Reply("\n".join(filter(None, lines)), aside="各支部得分已私信您。")
+
+
+_BASES = {
+    "all_branches": "全部支部",
+    "applicants": "申报的支部",
+    "five_star_applicants": "申报这个星级的支部",
+}
+
+
+def places_told(standard: Standard, applied: Sequence[int | None]) -> str:
+    quota = standard.quota
+    rule = f"按{_BASES[quota.base]}的{wording.number(quota.max_percent)}%算，小数不计"
+    return f"{wording.star(quota.star)}名额最多{places_for(standard, applied)}个（{rule}）。"
+
+
+def within_the_places(standard: Standard, now: Sequence[Standing]) -> str:
+    """How many can have the highest star, and who would come too late for it."""
+    return places_told(standard, [one.applied for one in now]) + _beyond_the_places(standard, now)
+
+
+def _beyond_the_places(standard: Standard, now: Sequence[Standing]) -> str:
+    """Said only where no tie would have to be broken."""
+    quota, places = standard.quota, places_for(standard, [one.applied for one in now])
+    rivals = [one for one in now if one.star_attainable == quota.star and not one.not_applied]
+    rivals.sort(key=lambda one: -one.final_attainable)
+    if len(rivals) <= places:
+        return ""
+    rule = f"超出名额的按综合分往下排，列为{wording.star(quota.overflow_to)}"
+    if places and rivals[places - 1].final_attainable == rivals[places].final_attainable:
+        return f"{rule}。"
+    beyond = [one.branch for one in rivals[places:]]
+    behind = wording.listed(beyond[:LISTED]) + "等" * (len(beyond) > LISTED)
+    return f"{rule}；照现在的最高可达，排在后面的是{behind}。"
 
 
 def last_ones(compared: Running, many: int | None = None) -> Reply:

@@ -9,6 +9,7 @@ from bot.conversation.own_record import record_shown
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain.activity import Event
+from bot.domain.people import Office
 from bot.language.context import replies
 from bot.language.context.following_up import by_their_place, names_a_place
 from bot.language.exactly.addressing import TO
@@ -138,6 +139,8 @@ def _the_meeting_asked_about(message: Message, told: Understanding, work: Work) 
         **({"event": Event.GROUP_MEETING.value} if "group" in last.slots else {}),
         **_of(last, "event", "group"),
     }
+    if which.get("event") == Event.GROUP_MEETING and message.sender.offices == {Office.GROUP_LEADER}:
+        which = {"group": message.sender.group, **which}
     whole = Reading(now.intent, {**which, **now.slots})
     return Understanding((whole,), what_lacks(whole, message.branch)) if which else told
 

@@ -21,6 +21,7 @@ from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.deed_cues import DeedCue
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.slots.fills import OF_ITEMS
 from bot.language.slots.nudging import WORDS
@@ -97,6 +98,12 @@ def _may_be_his_approver(message: Message, told: Reading) -> bool:
     """提醒一下李超，他还没补学 is nothing to whoever grants the speaker's leave."""
     approver = permissions.leave_approver(message.roster, message.sender, message.today)
     named = message.reader.marked(message.text, message.sender, message.at).known()
+    if (
+        told.slots.get("what") == "item"
+        and message.says(ProblemCue.OF_PROBLEMS)
+        and not message.says(Cue.LEAVE)
+    ):
+        return False
     if approver in named or message.says(Cue.NOT_YET_GRANTED):
         return True
     is_of_his_leave = message.says(Cue.LEAVE) or told.slots.get("what") not in ("make_up", "check_in", "dues")

@@ -32,6 +32,8 @@ def who_came(message: Message, missing: Missing) -> Reply:
     late = _late(message, missing, some) if message.particulars.is_of_lateness else NOTHING
     missing = _among(missing, some) if some else missing
     reply = _counted(missing, some.called if some else "", message.today)
+    if message.sender.roles and session.branch == message.sender.branch:  # he may have meant another
+        reply = replace(reply, text=f"{session.branch}{reply.text}")
     if late:
         return joined([reply, late])
     there = missing.turnout.there

@@ -110,3 +110,25 @@ def test_a_request_of_several_lines_is_answered() -> None:
         assert "要您办的事" in answer or "学时" in answer
 
     in_a_court(run)
+
+
+def test_the_list_for_five_stars_tells_how_many_places_there_are() -> None:
+    def run(work: Work) -> None:
+        court = Court(work)
+        (five,), (four,) = (court.answers("韦娜", [f"哪些支部能评{one}星"]) for one in "五四")
+        assert "五星名额最多7个" in five
+        assert "排在后面的是第二十一党支部、第二十四党支部" in five
+        assert "名额" not in four
+
+    in_a_court(run)
+
+
+def test_who_looks_after_many_branches_is_told_of_which_he_hears() -> None:
+    def run(work: Work) -> None:
+        court = Court(work)
+        (own,) = court.answers("赵明远", ["12月16日主题党日只到14人，缺的是谁，请假没有"])
+        assert own.startswith("第六党支部12月16日")
+        _, last = court.answers("韦娜", ["第三党支部几分", "请问最后一名的分都扣在哪些地方了？"])
+        assert last.splitlines()[1].startswith("第十一党支部")
+
+    in_a_court(run)

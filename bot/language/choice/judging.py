@@ -17,7 +17,7 @@ from bot.language.intents import WRITES, Intent, Reading
 from bot.language.marking import away
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_items
-from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, TIME
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, TIME
 from bot.language.marking.mood import (
     came_to_nothing,
     held_back,
@@ -85,6 +85,8 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         weights = _without(Intent.LEAVE, weights)
     if said.speaker.offices and _LOGGED_LATE.fullmatch(said.text):
         weights = _as_one(Intent.LOG_MEETING, Intent.MAKE_UP, weights)
+    if _LOGGED_FOR_THEM.fullmatch(said.text):
+        weights = _as_one(Intent.LOG_MEETING, Intent.NOTIFY, weights)
     if said.speaker.offices and _WAS_CONVENED.match(said.text):
         weights = _as_one(Intent.LOG_MEETING, Intent.AMEND, weights)
     if _HOW_THE_DUES_STAND.search(said.words):
@@ -224,6 +226,7 @@ def _as_one(meant: Intent, alike: Intent, weights: Weights) -> Weights:
 
 _LOGGED_LATE = phrase(f"{DAY}的?{EVENT}，?补登记?(?:一下)?。?|补登记?(?:一下)?：?{DAY}的?{EVENT}。?")
 """As the list of what is missing says it."""
+_LOGGED_FOR_THEM = phrase(f"请?[给帮替]{BRANCH}补[登录]记?(?:一下)?{DAY}的?{EVENT}。?")
 _WAS_CONVENED = phrase(
     f"{DAY}(?:{PART}|{TIME})*(?:召开了?|开了){EVENT}[， ](?!.*(?:[改错漏补]|更正|不[是对]|应[该为]))"
 )

@@ -58,6 +58,10 @@ def without_an_arrival(said: Said, found: list[Reading]) -> list[Reading]:
         and today in (one.slots.get("from"), elsewhere and one.slots.get("date"))
         for one in found
     )
+    reports = [one for one in found if one.intent is Intent.LOG_MEETING]
+    not_there = str([one.slots.get(away) for one in reports for away in ("absent", "leave")])
+    if said.speaker.name in not_there:  # 除了我都到了，补签到: it is they who have come
+        return [one for one in found if one != Reading(Intent.CHECK_IN)]
     unsaid = is_away and "签" not in said.words
     has_come = _HAS_COME.search(said.words) is not None or all(
         one.intent is not Intent.LEAVE for one in found

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from bot.language.intents import Intent
-from bot.language.marking.marks import BRANCH, DAY, EVENT, PART, PERIOD
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NUMBER, PART, PERIOD
 from bot.language.phrase import phrase
 
 
@@ -99,7 +99,11 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     ),
     "urge_inspectors": OwnWords(phrase("[催提醒通知告诉说叫让喊紧快促戳滴]|要求|cue")),
     "urge_branches": OwnWords(phrase("^(?!.*[逾超]期|.*催过?的.*了[吗没])")),
-    "beyond": OwnWords(phrase("^(?!.*(?:党课|[委员组]会|大会|学习|党日)的?通知[^，。]{0,4}发)")),
+    "beyond": OwnWords(
+        phrase(
+            "^(?!.*(?:党课|[委员组]会|大会|学习|党日)的?通知[^，。]{0,4}发)(?!.*会刚?开完.*(?:都到|全到|实到))"
+        )
+    ),
     "notice_all": OwnWords(
         phrase(
             "^(?!.*(?:请提供|我本人|不是发通知))(?:.*(?:通知|告[诉知]|[发说]|提醒|转告|要求|[让叫请]各|传达))"
@@ -109,7 +113,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "relay": OwnWords(phrase("^(?!.*[批准]了|那?我(?:自己|再|去)*问)")),
     "inspected": OwnWords(
         phrase(
-            "^(?!.*(?:几个|几家|多少|哪[些几个]))(?![^完束毕]*检查发现[^完束毕]*$)(?![^完束毕了过]*(?:约|打算|准备|[明后]天|下周)[^完束毕了过]*$)"
+            "^(?!.*(?:几个|几家|多少|哪[些几个]))(?![^完束毕]*(?:检查发现[^完束毕]*|检查(?:记录|情况|结果)。?)$)(?![^完束毕了过]*(?:约|打算|准备|[明后]天|下周)[^完束毕了过]*$)"
         )
     ),
     "inspectors": OwnWords(
@@ -182,6 +186,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     Intent.QUERY_ITEMS: OwnWords(
         nothing_but=phrase(
             f"(?:早|[你您]好)?，?(?:现在|目前)?{BRANCH}的?整改(?:情况|进度|得)?(?:怎么样|咋样|如何)了?[啊？。]*"
+            f"|{BRANCH}的?那(?:{NUMBER}|几)[条项](?:的?进[度展]|改得)?(?:怎么样|咋样|如何)了?[啊？。]*"
             f"|请?(?:提供|汇总|查看?)一?下?{BRANCH}的?(?:问题)?整改的?(?:情况|进[度展])+。?"
         ),
         unless_clear=phrase(

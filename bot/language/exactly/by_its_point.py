@@ -14,6 +14,7 @@ from bot.language.exactly import (
     of_the_registers,
     plain_questions,
     whether_entered,
+    which_ones,
     whose_post,
 )
 from bot.language.exactly.gists import GIST
@@ -52,6 +53,7 @@ _POINTS = (
     *of_the_registers.POINTS,
     *plain_questions.POINTS,
     *whether_entered.POINTS,
+    *which_ones.POINTS,
     *whose_post.POINTS,
     ItsPoint(phrase(_WHO_MAY_LECTURE), anybody, by_gist(Intent.QUERY_RULE, "who_may_lecture")),
     ItsPoint(
@@ -219,7 +221,9 @@ _POINTS = (
         by_gist(Intent.QUERY_RULE, "veto"),
     ),
     ItsPoint(
-        phrase("^[A-Ea-e][0-9]{2}[^，。]{0,4}(?:规定|要求|是什么|是啥|怎么算)"),
+        phrase(
+            "^[A-Ea-e][0-9]{2}[^，。]{0,4}(?:规定|要求|是什么|是啥|怎么算)(?!.*(?:扣的|丢的|扣了|为什么扣|为啥扣))"
+        ),
         anybody,
         lambda said: reading(
             Intent.QUERY_RULE,

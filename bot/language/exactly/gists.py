@@ -107,6 +107,9 @@ _WHAT_IT_COUNTS_AS = phrase("[算是].{1,6}还是|[要用需]不[要用需]|还?
 _LOOK_UP = frozenset({Intent.QUERY_OWN, Intent.QUERY_MISSING})
 _TO_BE_WRITTEN = phrase("(?:帮我|给我|请|麻烦)(?:登记|记)(?:一?下|一笔)|给我?记上(?![没了])")
 _HOW_MANY_ASK = phrase("(?:多少|几个?)人请了?假|请假的?(?:总?人数|有?多少|有几)")
+_WHO_HAS_NOT = phrase("[没未差缺欠][^，。]{1,6}的(?:人|同志)?都?[是有](?:谁|哪[些几])[^，。]{0,3}$")
+"""Names are wanted, and no rule will do."""
+_LOGS_IT_LATE = phrase("请?[给帮替][^，。我]{2,8}补[登录]")
 _OF_A_REMINDER = phrase("提醒|[叫喊]我")
 
 _PLAIN = frozenset({Intent.CONFIRM, Intent.CANCEL, Intent.REFUSE_SECRET})
@@ -211,6 +214,10 @@ def _may_be_meant(gist: str, said: Said) -> bool:
         one for one in said.values(NAME) if one.person not in (None, speaker) and not is_office(one.words)
     ]
     if (gist in _OF_THE_ORGAN and not speaker.roles) or (gist == "urge_leaders" and not speaker.offices):
+        return False
+    if intent is Intent.QUERY_RULE and _WHO_HAS_NOT.search(said.words):
+        return False
+    if gist == "logged_late" and _LOGS_IT_LATE.match(said.words):
         return False
     if gist == "all_calendars" and said.names_own_branch():
         return False

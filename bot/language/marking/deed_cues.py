@@ -73,3 +73,5 @@ class DeedCue(Shade):
     ONE_DAY_AND_ANOTHER = "^[^，。]*[0-9][号日][和跟、][0-9]"
     WAS_NOT_LOGGED = "补登|补录|另外?补|漏[登记]"
     TELLS_WITHOUT_URGING = "^(?!.*(?:催|提醒|他们|没)).*(?:通知|[说讲]一?[声下]|告诉)"
+    HOW_DUES_ARE_RECKONED = "多少|几个点|标准|比例|基数|(?:怎么|咋|如何)(?:计?算|定)|按(?:什么|啥)"
+    RETIRED = "退休|离休|养老金"

@@ -1,0 +1,67 @@
+"""党小组会缺哪次; 哪些支部没有组织委员; 下周我有哪些会: the word that asks tells what kind of answer will do (by_its_point.py)."""
+
+from bot.language.exactly.gists import GIST
+from bot.language.exactly.its_point import ItsPoint
+from bot.language.intents import Intent, Reading
+from bot.language.marking.branches import ALL
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import EVENT, NAME
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+
+WITHOUT_A_POST = "without_a_post"
+_WHICH_TIME = "哪一?[次回]|哪几?个?月"
+_NOT_HELD = "[缺少漏差欠落]了?的?是?|[没未]有?(?:开|上|搞|登记?)的?是?"
+_END = "[的啊呀呢了？?。]*$"
+_A_TIME = "(?:[这本下]个?(?:周|礼拜|星期|月)|[今明后]天|最近|近期|接下来)"
+_IS_OF_HIMSELF = phrase(f"我(?![们问说])|本人|{NAME}|补|学时|费|问题|整改")
+
+
+def _those_not_held(said: Said) -> Reading | None:
+    """Of the whole year, and not who came to the latest."""
+    if said.has(_IS_OF_HIMSELF):
+        return None
+    named = [one.event.value for one in said.values(EVENT) if one.event]
+    event = named[-1] if named else "group_meeting" if "组" in said.words else None
+    return reading(
+        Intent.QUERY_MISSING,
+        what="owed",
+        branch=said.branch_name(),
+        event=event,
+        group=said.group(),
+        period=said.aside().span(Tense.PAST),
+        **{GIST: "owed"},
+    )
+
+
+POINTS = (
+    ItsPoint(
+        phrase(
+            "^(?:请问|那)?排?(?:最后一名|倒数第一名?|垫底)的?(?:那个)?(?:支部)?的?分?[都是]?(?:[扣丢差]分?在?了?[哪啥什]|为[啥什])"
+        ),
+        lambda speaker: speaker.roles,
+        lambda _said: reading(Intent.QUERY_RANKING, what="worst", **{GIST: "worst"}),
+    ),
+    ItsPoint(
+        phrase(
+            f"^(?!.*哪.?.?支部).*(?:(?:{_NOT_HELD})(?:{_WHICH_TIME})|(?:{_WHICH_TIME})[^，。]{{0,6}}[没未](?:开|上|搞|登记?)){_END}"
+        ),
+        lambda speaker: speaker.offices or speaker.roles,
+        _those_not_held,
+    ),
+    ItsPoint(
+        phrase(
+            f"^哪[些几个]+党?支部还?(?:没有?配?|缺|未配备?)(?:副书记|(?:组织|宣传|纪检)委员|党务干部){_END}"
+        ),
+        lambda speaker: speaker.roles,
+        lambda _said: reading(Intent.WHOAMI, what=WITHOUT_A_POST, branch=ALL, **{GIST: WITHOUT_A_POST}),
+    ),
+    ItsPoint(
+        phrase(
+            f"^(?:{_A_TIME}我|我{_A_TIME})[还都]?(?:有|要开|要参加)(?:啥|什么|[没冇]有|哪些|几个)(?:会议?|活动|安排)"
+            f"(?:要我?(?:开|去|参加))?(?:没有?|[不吗么])?{_END}"
+        ),
+        lambda speaker: not speaker.roles,
+        lambda said: reading(Intent.QUERY_CALENDAR, period=said.aside().span(Tense.FUTURE)),
+    ),
+)
