@@ -8,9 +8,10 @@ from typing import Any
 from bot.language.marking import times
 from bot.language.marking.days import A_WEEK, LAST, WEEKDAYS, Counted, Day, DaySpan
 from bot.language.marking.feast_days import mark_feast_days
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, PART, PERIOD, MarkKind, Marks
+from bot.language.marking.marks import DAY, EVENT, LENGTH, PERIOD, MarkKind, Marks
 from bot.language.marking.numbers import small
 from bot.language.marking.same_week import in_their_week
+from bot.language.marking.that_day import with_days_told_by_another
 from bot.language.phrase import phrase
 
 _N = r"(?:\d{1,2}|[一二三四五六七八九十廿卅]{1,3})"
@@ -64,7 +65,6 @@ _DATES = phrase(
 )
 
 _TWO_DAYS = phrase(rf"({DAY})(?:[ ]|，?[那这]个|是(?={DAY}，))?([（(]?)[ ]?({DAY})([）)]?)")
-_THAT_DAY = phrase(f"({DAY})([^{DAY[1:-1]}]*)({DAY})")
 _HELD_INSTEAD = phrase(
     f"({DAY})([^{DAY[1:-1]}]{{0,24}}(?:实际上?|其实|[挪改推延调]到|提前到)是?)({DAY})(?=[^，。 ]{{0,2}}[学开上搞]的)"
 )
@@ -89,43 +89,13 @@ def mark_dates(text: str, marks: Marks) -> str:
     if not marks.has(MarkKind.DAY):
         return marked
     marked = _TWO_DAYS.sub(lambda found: _merge(found, marks), marked)
-    marked = _GOES_ON_FROM_IT.sub(lambda found: _from_that_day(found, marks), marked)
-    marked = _THAT_DAY.sub(lambda found: _as_named(found, marks), marked) if "当天" in text else marked
+    marked = with_days_told_by_another(marked, marks)
     marked = _A_WEEK_ON.sub(lambda found: _a_week_on(found, marks), marked)
     marked = _SO_MUCH_LATER.sub(lambda found: _so_much_later(found, marks), marked)
     marked = in_their_week(marked, marks)
     marked = _HELD_INSTEAD.sub(lambda found: _of_that_month(found, marks), marked)
     marked = _SIDE_BY_SIDE.sub(lambda found: _in_one_month(found[0], marks), marked)
     return _ITS_EVE.sub(lambda found: _beside(found, marks), marked)
-
-
-def _as_named(found: re.Match[str], marks: Marks) -> str:
-    """12月4日出庭，无法参加当天的学习"""
-    if marks.plain(found[3]) != "当天":
-        return found[0]
-    return found[1] + found[2] + marks.put(MarkKind.DAY, marks.value(found[1]), "当天")
-
-
-_GOES_ON_FROM_IT = phrase(
-    f"(?P<day>{DAY})(?P<told>[^{DAY[1:-1]}。]*[了过学][^{DAY[1:-1]}。]*，)"
-    f"(?:(?P<whom>{NAME})是)?(?P<then>{DAY}|同一?天|那天|次日|[隔转]天|第(?:二天|{LENGTH})|隔了(?:一天|{LENGTH})|当(?=晚|{PART}))"
-    f"(?(whom)(?P<too>[谈聊]的)|(?=(?:{PART}|晚)?[也又还我]*(?:[和跟找与]了?{NAME}|自学|开了)))"
-)
-_DAYS_LATER = {
-    "当天": 0, "当": 0, "那天": 0, "同天": 0, "同一天": 0, "次日": 1, "隔天": 1, "转天": 1, "第二天": 1, "第2天": 1, "隔了一天": 2,
-}  # fmt: skip
-
-
-def _from_that_day(found: re.Match[str], marks: Marks) -> str:
-    """14号开了支委会，次日和李娜谈了心: in words that mean the same where its clause is read alone."""
-    day, words, then = marks.value(found["day"]), marks.plain(found["day"]), marks.plain(found["then"])
-    if day.then is not None or then not in _DAYS_LATER:
-        return found[0]
-    if later := _DAYS_LATER[then]:
-        day = replace(day, then=Counted(later), worked_out=later > 1)
-        words += "的后一天" if later == 1 else "往后两天"
-    with_him = f"跟{found['whom']}{found['too']}" if found["whom"] else ""
-    return found["day"] + found["told"] + marks.put(MarkKind.DAY, day, words) + with_him
 
 
 _SIDE_BY_SIDE = phrase(f"{DAY}(?:[和、跟与及]{DAY})+")
