@@ -158,6 +158,18 @@ class Court:
         self._work.at = began
         return answers
 
+    def sent(self, name: str, message: str) -> tuple[str, list[str]]:
+        """The answer, and all that other people get once its card has its yes."""
+        began = self._work.at
+        with self._work.savepoint(keep=False):
+            before = {one.key for one in self._work.promises.under("", began)}
+            answer = self._says(name, message)
+            if _is_a_card(answer):
+                self._says(name, YES)
+            sent = [one.reply.text for one in self._work.promises.under("", began) if one.key not in before]
+        self._work.at = began
+        return answer.text, sent
+
     def _says(self, name: str, text: str) -> Reply:
         return self.chat.says(self._work.people.roster().named(name)[0], text)
 

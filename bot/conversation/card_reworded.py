@@ -133,8 +133,10 @@ def for_other_people(message: Message, card: Pending) -> Settled | None:
     notice = (readdressed(said, shown[0]) or spared_its_notice(said, shown[0])) if len(shown) == 1 else None
     notice = notice or (quietly(said.words, shown[0], says_no_more=True) if len(shown) == 1 else None)
     now = (notice,) if notice is not None else reminder_changed.changed(message, said, shown)
-    if not now and len(shown) == 1 and shown[0].slots.get("notify") and (note := another_note(said.words)):
-        now = (Reading(shown[0].intent, {**shown[0].slots, "note": note}),)
+    note = another_note(said.words) if len(shown) == 1 and shown[0].slots.get("notify") else None
+    if not now and note is not None:
+        rest = {name: one for name, one in shown[0].slots.items() if name != "note"}
+        now = (Reading(shown[0].intent, {**rest, "note": note} if note else rest),)
     if (
         not now
         and only_picks_who_is_invited(said)

@@ -29,11 +29,13 @@ from bot.language.cards.reservations import (
     wants_something_first,
 )
 from bot.language.context import replies
+from bot.language.context.in_its_words import is_all_behind_a_colon
 from bot.language.context.standing_apart import is_a_matter
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Settled, Settles, Sure, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.slots.fills import OF_ITEMS
+from bot.language.slots.nudging import WORDS
 from bot.language.slots.telling import only_wants_them_told, to_be_told, with_notice
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
@@ -82,7 +84,7 @@ class InARow:
         """None where it is one message."""
         if self.message.tap is not None or self.message.intent is Intent.REFUSE_SECRET:
             return None
-        if self.pending.shown and has_more_to_settle(self.message.text):
+        if self.pending.shown and (has_more_to_settle(self.message.text) or self._dictates()):
             return None
         may_be_one = self.pending.shown and not holds_back(
             clean(self.message.text), waiting.waits(self.pending)
@@ -100,6 +102,11 @@ class InARow:
         if yes is not None and follows is not Rest.OF_THE_CARD:
             return self._confirmed(yes.rest if follows is Rest.A_MATTER else "")
         return next(filter(None, map(self._changed, cuts(self.message.text))), None)
+
+    def _dictates(self) -> bool:
+        """这么发：…: all that follows is the words, whatever they speak of."""
+        has_words = any(WORDS in one.slots for one in waiting.waits(self.pending).readings)
+        return has_words and is_all_behind_a_colon(clean(self.message.text))
 
     # ------------------------------------------------------------------ a yes
 

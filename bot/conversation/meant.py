@@ -107,6 +107,8 @@ def _spoken_of(message: Message, word: Pronoun, work: Work) -> Iterator[list[str
         named = _in(text, [one.name for one in people if one != message.sender])
         if word.may_be_people and named:
             yield named
+            if word.many > MANY and message.sender.name in text:
+                yield [*named, message.sender.name]  # he has counted himself
             if asked is not None and asked.slots.get("kind") == "human" and "branch" in asked.slots:
                 yield named[:1]  # their secretary
             yield [asked.slots["name"]] if asked is not None and "name" in asked.slots else []

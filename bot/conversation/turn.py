@@ -11,6 +11,7 @@ from bot import refusals, wording
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, TAKE_YOUR_TIME, Incoming, Reply
 from bot.conversation import (
+    all_he_tells,
     among_cards,
     answer_and_change,
     asked_along,
@@ -142,10 +143,12 @@ class Dialogue:
         def alone(words: str) -> Reply:
             return self._alone(self.hear(replace(heard.incoming, text=words), heard.roster), work)
 
-        if not may_write or heard.sense.meant is not None:
-            reply = answer(is_pieced=False)
-        else:
-            reply = only_spoken_of.unless_it_is(message, heard.sense.halves, answer, work)
+        def in_earnest() -> Reply:
+            if not may_write or heard.sense.meant is not None:
+                return answer(is_pieced=False)
+            return only_spoken_of.unless_it_is(message, heard.sense.halves, answer, work)
+
+        reply = all_he_tells.on_its_card(message, heard.typed, in_earnest, work, may_write=may_write)
         return told_beside_it.rather_than(reply, message, alone, work, may_write=may_write)
 
     def _alone(self, heard: Heard, work: Work) -> Reply:

@@ -178,3 +178,8 @@ def is_withheld(shown: str) -> bool:
 
 def has_logged_a_service(shown: str) -> bool:
     return shown.startswith("已登记：") and "日志愿服务" in shown
+
+
+def leaves_a_matter_open(shown: str) -> bool:
+    """Of several, one is to be said again by itself."""
+    return "请接着单独说一遍" in shown

@@ -47,7 +47,7 @@ _TO_BE_SAID_FIRST = phrase("你?[得要][说写]上[：， ]*([^，。 ]{4,40})(
 
 
 _ALL_ANEW = phrase(
-    "(?:不[对是]，?)*(?:(?:把?内容|话)改[成为][：， ]+|内容(?:还|应该)是(?!不|刚才|原来|之前|那)：?|[要得]?[说写]清楚：)(.{4,})",
+    "(?:[^：]{0,24}?(?:你就[说写]|就这[么样][说写发][：，]|(?:原话[发说]?|这么[发说写])：)[：， ]*|(?:不[对是]，?)*(?:(?:把?内容|话)改[成为][：， ]+|内容(?:还|应该)是(?!不|刚才|原来|之前|那)：?|[要得]?[说写]清楚：))(.{4,})",
     re.DOTALL,
 )
 
@@ -56,6 +56,11 @@ def all_anew(said: str) -> str:
     """内容改成 …: whatever branches and people stand in the new words."""
     found = _ALL_ANEW.fullmatch(said)
     return without_numbers(found[1].rstrip("。")) if found else ""
+
+
+def is_all_behind_a_colon(said: str) -> bool:
+    found = _ALL_ANEW.fullmatch(said)
+    return found is not None and "：" in said[: found.start(1)]
 
 
 def dictates(said: Said) -> bool:

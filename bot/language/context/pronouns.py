@@ -9,7 +9,7 @@ from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-_MANY = "[两俩二三仨四五六2-6几]"
+_MANY = "(?:[俩仨几]|[两二三四五六七八九2-9]|[二两]?十[一二三四五六七八九]?|[12][0-9])"
 _PRONOUN = phrase(
     f"(?:[他她]们?|[这那])(?P<many>{_MANY})(?:(?P<branches>个?党?支部|家)|(?P<people>位(?:同志)?|个?(?:人|同志))|(?<=[俩仨])个?(?![月会条小钟问])"
     "|个(?=$|[，。？ 催都也还补的是欠交有谁呢啥什怎咋你帮给]))"

@@ -29,7 +29,7 @@ from bot.language.text.secrecy import without_numbers
 
 LONGEST, MOST_OF_IT = 60, 0.7
 MAY_READDRESS = phrase(
-    "^[就只]|应该是：|签|发|通知|催|提醒|附言|去掉|删|加|还有|漏|不用|不要|除|不是|(?:委员|干部)也|[改换][成为]"
+    "^[就只]|应该是：|签|发|通知|催|提醒|附言|备注|注意事项|去掉|删|加|还有|漏|不用|不要|除|不是|(?:委员|干部)也|[改换][成为]"
 )
 _TO = "(?:发给?|通知|给|告诉|提醒|催)"
 _ONE = "([^，。；]{1,30}?)"
@@ -62,7 +62,10 @@ _CHANGES = tuple(
         ("off", f"{_ONE}都?{_NEEDS_NONE}[， ]?就?(?:{_OFF}{_HIM}|(?:不用|别)给{_HIM}发)"),
         ("on", f"(?:[再还也]要?{_TO}一?下?|再?加[上个]?|还有|漏了){_ONE}"),
         ("on", f"把?{_ONE}(?:(?:也|还是)[要得]?(?:一[起并块])?(?:{_TO}一?[下份]?|加上)|加上)"),
-        ("along", "((?:组织|宣传|纪检)委员|党务干部)也[要得]?(?:一起)?(?:参加|来)"),
+        (
+            "along",
+            "请?把?(?:[这那].{1,2}个支部的|他们的?)?((?:组织|宣传|纪检)委员|党务干部)也[要得]?(?:一[起并块])?(?:参加|来|通知到)",
+        ),
     )
 )
 _OF_SENDING = phrase(_TO)
@@ -109,13 +112,17 @@ def one_more_sentence(words: str) -> str:
 
 
 _ANOTHER_NOTE = phrase(
-    "(?:[^，。]{0,6}附言[^，。]{0,4}，)?把?附言(?:写[成上]?+(?![错了啥]|一下|什么)|改[成为]|换成)：?“?(?!.*改[到成])([^“”]{2,100}?)”?。?"
+    "(?:[^，。]{0,6}附言[^，。 ]{0,6}[， ]+)?(?:把?附言(?:写[成上]?+(?![错了啥]|一下|什么)|改[成为]|换成)|(?:备注|注意事项)(?=：))：?“?(?!.*改[到成])([^“”]{2,100}?)”?。?"
 )
 
 
-def another_note(words: str) -> str:
+_NO_NOTE = phrase("(?:(?:不要|不用|不带|去掉|删掉)附言|把?附言就?(?:不要|不用|去掉|删掉?|拿掉))[了吧啊。]*")
+
+
+def another_note(words: str) -> str | None:
+    """Empty where there is to be none; None where it is not spoken of."""
     found = _ANOTHER_NOTE.fullmatch(words)
-    return without_numbers(found[1]) if found else ""
+    return without_numbers(found[1]) if found else "" if _NO_NOTE.fullmatch(words) else None
 
 
 def narrowed_to(said: Said) -> tuple[list[Values], list[Values]] | None:

@@ -43,7 +43,12 @@ _OF_EVERY_BRANCH = phrase(
 )
 _OF_ALL_BRANCHES = phrase(f"(?:各|所有)党?支部的?(?:(?:书记|{_POSTS})[、和跟及])+$")
 _LEADERS = phrase("党?小?组长")
-_EVERYBODY = phrase("(?:[两三]个|各个?)党?小?组(?![长会织]|的?(?:组长|负责人))|其[他余]的?(?:党员|同志)")
+_EVERYBODY = phrase(
+    "(?:[两三]个|各个?)党?小?组(?![长会织]|的?(?:组长|负责人))|其[他余]的?(?:党员|同志)|每名党员|本支部(?:的?(?:全体|所有)?(?:党员|同志)们?|(?=[，： ]))"
+)
+_ALL_SECRETARIES = phrase(
+    "(?:所有|全部|每个|各位?)(?:党?支部)?书记们?|全部党?支部|党?支部们|[0-9]{2,3}个党?支部(?!的?[书组宣纪党])"
+)
 _THE_WHOLE_UNIT = phrase("全(?:院|机关|单位)的?(?:全体|所有)?党员(?:同志)?们?(?!大会)")
 _INSPECTORS = phrase("(?:各位?|全体|所有)?检查员们?")
 _AND = phrase("(?:同志)?们?(?:还有|以及|[、和跟与及])")
@@ -138,6 +143,10 @@ def _of_the_organ(words: str, at: int, said: Said) -> tuple[Values, int] | None:
     if found := _OF_EVERY_BRANCH.match(words, at):
         return _post(found), found.end()
     found = _BRANCHES.match(words, at)
+    if (every := _ALL_SECRETARIES.match(words, at)) and not (
+        found and found.end() >= every.end() and _branches(found["which"], said)
+    ):
+        return {}, every.end()
     others = _ALL_BUT_THESE.match(words, found.end()) if found else None
     named = _branches(_EXCEPT.sub("", found["which"]) if others else found["which"], said) if found else None
     if found is None or named is None:

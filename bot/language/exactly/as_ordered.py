@@ -28,7 +28,7 @@ _ONLY_URGES = phrase(
     "|推进|解决|进度|加快|录[入进]|系统|审核|别[漏落]|事情|任务|规定动作|结果|搞定|参加|登记|召开|组织|安排|完成|落实|处理|办理|提交|照常|正常|时间|下班|到期|[之以]前|还没有?|[这那]个?事儿?|[他她]们?|一直|动静"
     "|(?<!签)到|[开会上补登学来去在把的了前下个次有都再点交报办弄改完好掉齐内一快儿吧啊哈呀呗，。！ ]"
 )
-_OUR_MATTERS = phrase(
+OUR_MATTERS = phrase(
     "整改(?!材料准备)|问题|销号|签收|验收|延期|异议|复核|[逾超]期|[0-9]号(?![之以]?前)|清单|补[学课上了完掉登录]|[承践评]诺|创绩|申报|述职|测评|学时"
     "|(?<!来)检查(?!台账)|[没去]查|查完|批|[欠缺]的|[没未][开登上]|的会(?!议)|会开"
 )
@@ -43,7 +43,7 @@ _OF_A_MEETING = phrase(f"{EVENT}(?!表|的?(?:会议|发言)?(?:记录|材料|�
 _NO_MEETING = phrase("学习强国|自学")
 _TO_SOMEBODY = phrase(f"[交转发报][给到]{NAME}")
 _MISTAKEN_FOR = frozenset({Intent.NOTIFY, Intent.CHECK_IN, Intent.PLAN_ITEM, Intent.LOG_DUES})
-_HIS_OWN_DEED = phrase("我[^，。]{0,12}(?:[了过假到]|不[来去])|收齐了|交齐了|负责|牵头")
+HIS_OWN_DEED = phrase("我[^，。]{0,12}(?:[了过假到]|不[来去])|收齐了|交齐了|负责|牵头")
 _FORBIDS_LEAVE = phrase("不[得许准能要]请假|提前[^，。]{0,5}请假")
 _SPOKEN_TO = phrase("^(?:[让叫请要][他她你您]们?|请)")
 _LEFT_OF_THE_ORDER = phrase("内容|说|党员|[让叫和]|发.通知|通知|全体|外的")
@@ -63,7 +63,7 @@ def as_ordered(said: Said, usual: Understanding, marked: Callable[[str], Said]) 
         return _in_his_words(order)  # our reminders are for secretaries
     if order.verb != "tells" and not _SAYS_WHAT_TO_DO.search(order.words):
         return usual
-    if _is_of_what_is_owed(order, words, usual.readings[0]) or _left_over(words) < 2:
+    if _is_of_what_is_owed(order, words, usual.readings[0]) or left_over(words) < 2:
         return usual
     if _SIGNS_IN.search(order.words):
         return _in_his_words(order)
@@ -95,7 +95,7 @@ def _has_its_own_way(order: OrderToTell, usual: Understanding) -> bool:
     if intents == {Intent.NOTIFY}:
         return False
     gives_a_task = order.verb == "has" and _is_to_people(order) and intents != {Intent.HELP}
-    if gives_a_task or order.stands_last or (intents & WRITES and _HIS_OWN_DEED.search(order.words)):
+    if gives_a_task or order.stands_last or (intents & WRITES and HIS_OWN_DEED.search(order.words)):
         return True
     of_leave = {Intent.LEAVE, Intent.REFUSE} if _FORBIDS_LEAVE.search(order.words) else set()
     return not intents & WRITES <= _MISTAKEN_FOR | of_leave
@@ -130,17 +130,17 @@ def _is_of_what_is_owed(order: OrderToTell, words: Said, read: Reading) -> bool:
         and order.verb == "urges"
         and ON not in order.circles[0]
     )
-    return has_a_note or _OUR_MATTERS.search(order.words) is not None
+    return has_a_note or OUR_MATTERS.search(order.words) is not None
 
 
-def _left_over(words: Said) -> int:
+def left_over(words: Said) -> int:
     return len(_ONLY_URGES.sub("", _OF_A_MEETING.sub("", words.text)))
 
 
 def _is_lost(words: Said, note: str) -> bool:
     """手机静音, beside 不许迟到: more is said than the invitation and its note will tell."""
     beside = "".join(one for one in words.text if words.marks.plain(one) not in note)
-    return _left_over(words.part(beside)) > A_WORD
+    return left_over(words.part(beside)) > A_WORD
 
 
 def _of_a_meeting(order: OrderToTell, words: Said, usual: Understanding) -> Understanding:

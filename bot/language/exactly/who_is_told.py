@@ -219,7 +219,8 @@ def rows_at(words: str, at: int, said: Said) -> Iterator[RowOfThem]:
     is_plain, has_a_pause, is_joined = True, False, False
     while found := circle_at(words, at, said) or circle_at(words, _behind(_OURS, words, at), said):
         runs_together = circles and not is_joined and circles[-1].get(TO) != found[0].get(TO)
-        if words.startswith("发", at) or (runs_together and not words.endswith(_TELLS_WHICH, 0, at)):
+        is_an_order = words.startswith("发", _behind(_OURS, words, at))
+        if is_an_order or (runs_together and not words.endswith(_TELLS_WHICH, 0, at)):
             return
         if "names" in found[0] and words.endswith(_TELLS_WHICH, 0, at):
             circles = circles[:-1]  # it only says which person it is

@@ -24,7 +24,7 @@ _NOT = phrase(
     f"(?:不用|不必|别|先不|暂时?不|不要|无需|没|还没|我来|我会|我去|我自己|负责|已经?|都已)(?:再|去)?(?:通知|告诉|[跟给和向]{_EVERYBODY}|群发)(?!到)"
     f"|通知(?:过|完)?了|我[跟给和]{_EVERYBODY}们?都?[说讲]过?了"
 )
-_ANNOUNCED = frozenset({Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
+ANNOUNCED = frozenset({Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
 
 
 _ALONE = phrase(
@@ -89,7 +89,7 @@ def is_of_that_plan(words: str, said: Sequence[Reading], shown: Sequence[Reading
     is_bare = list(said) == [Reading(Intent.NOTIFY, {"what": "event"})] and _NO_WORDS_OF_ITS_OWN.fullmatch(
         words
     )
-    return bool(is_bare) and any(one.intent in _ANNOUNCED for one in shown)
+    return bool(is_bare) and any(one.intent in ANNOUNCED for one in shown)
 
 
 _NO_WORDS_OF_ITS_OWN = phrase("(?:[^，。：通]{1,4}[，。 ])?[^，。： 组]{2,12}。?")
@@ -98,7 +98,7 @@ _NO_WORDS_OF_ITS_OWN = phrase("(?:[^，。：通]{1,4}[，。 ])?[^，。： 组
 def to_be_told(readings: Sequence[Reading], note: str = "") -> list[Reading]:
     more = {"note": note} if note else {}
     return [
-        Reading(one.intent, {**one.slots, "notify": True, **more}) if one.intent in _ANNOUNCED else one
+        Reading(one.intent, {**one.slots, "notify": True, **more}) if one.intent in ANNOUNCED else one
         for one in readings
     ]
 
@@ -112,7 +112,7 @@ def goes_with_the_notice(words: str, plan: Reading) -> bool:
 def with_notice(readings: Sequence[Reading], words: str) -> list[Reading]:
     """The same readings; what concerns a coming meeting says whether people are to be told."""
     if any(
-        one.intent in _ANNOUNCED for one in readings
+        one.intent in ANNOUNCED for one in readings
     ):  # the notice is of that meeting, and no matter beside it
         readings = [one for one in readings if one.intent is not Intent.NOTIFY or not _is_bare(one)]
     if not wants_all_told(words) and not (to_be_said(words) and "通知里" in words):

@@ -1,0 +1,61 @@
+"""Whether all that an officer wants told reaches somebody, and nothing that he says only to the bot.
+
+python -m benchmarks.notices [--misses] [collection.tsv …]
+
+A line is the speaker, his message, and some of its words that must go out and that must not, parted by |.
+Its card gets a yes. Who is told is not judged, and a point that goes out in other words counts as lost.
+"""
+
+import sys
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from enum import StrEnum
+from pathlib import Path
+
+from benchmarks.plainly import Court, in_a_court
+from benchmarks.reading import UNSEEN
+from bot.language.text.normalise import clean
+from bot.store import Work
+
+
+class Mark(StrEnum):
+    WHOLE = "all of it"
+    MORE = "and an aside"
+    PART = "a point is lost"
+    NOTHING = "nothing is sent"
+
+
+def _mark(sent: Sequence[str], wanted: str, unwanted: str) -> Mark:
+    told = clean(" ".join(sent))
+    if not sent:
+        return Mark.NOTHING
+    if not all(clean(one) in told for one in wanted.split("|")):
+        return Mark.PART
+    return Mark.MORE if any(one and clean(one) in told for one in unwanted.split("|")) else Mark.WHOLE
+
+
+def measured(court: Court, collection: Path, *, misses: bool) -> Iterator[str]:
+    counted: Counter[Mark] = Counter()
+    for line in collection.read_text(encoding="utf-8").splitlines():
+        name, message, wanted, unwanted = f"{line}\t".split("\t")[:4]
+        answer, sent = court.sent(name, message)
+        counted[mark := _mark(sent, wanted, unwanted)] += 1
+        if misses and mark is not Mark.WHOLE:
+            yield f"{mark.name} {name}：{message}\n    → {answer.partition('确认请回复')[0]!r}"
+    yield f"{collection.stem:16}{counted.total():6}" + "".join(f"{counted[one]:19}" for one in Mark)
+
+
+def main(arguments: Sequence[str]) -> None:
+    named = [Path(one) for one in arguments if one != "--misses"]
+
+    def run(work: Work) -> None:
+        court = Court(work)
+        print(f"{'lines':>22}" + "".join(f"{one:>19}" for one in Mark))
+        for one in named or sorted((UNSEEN / "notices").glob("*.tsv")):
+            print("\n".join(measured(court, one, misses="--misses" in arguments)), flush=True)
+
+    in_a_court(run)
+
+
+if __name__ == "__main__":
+    main(sys.argv[1:])
