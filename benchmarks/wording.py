@@ -1,8 +1,8 @@
-"""Whether the words of a notice are changed as their author asks.
+"""Whether the free words on a card are changed as their author asks.
 
 python -m benchmarks.wording [--misses] [collection.tsv …]
 
-A line is the speaker, his notice, his next message, and what the card must then have and not have, parted by |.
+A line is the speaker, what gives the card, his next message, and what the card must then have and not have, parted by |.
 Where it must have =, the message is of something else and the words are to stay.
 """
 
@@ -18,7 +18,7 @@ from benchmarks.reading import UNSEEN
 from bot.store import Work
 
 STAYS = "="
-_WORDS = re.compile("【请确认】(?:通知|转告).*?(?:内容|附言)：([^\n]*)", re.DOTALL)
+_WORDS = re.compile("【请确认】.*?[，：\n](?:内容|附言|主题|问题)：([^\n]*)", re.DOTALL)
 
 
 class Mark(StrEnum):
@@ -42,7 +42,7 @@ def _mark(before: str, after: str, wanted: str, unwanted: str) -> Mark:
 
 
 def measured(court: Court, collection: Path, *, misses: bool) -> Iterator[str]:
-    """Lines whose notice gives no card with words tell nothing, and are left out."""
+    """Lines whose first message gives no card with words tell nothing, and are left out."""
     counted: Counter[Mark] = Counter()
     for line in collection.read_text(encoding="utf-8").splitlines():
         name, notice, change, wanted, unwanted = line.split("\t")

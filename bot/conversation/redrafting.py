@@ -5,7 +5,7 @@ from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.language.cards.drafting.orders import redrafted
 from bot.language.choice.offering import is_shown_anyway
-from bot.language.context import replies
+from bot.language.context import in_its_words, replies
 from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Sure
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
@@ -26,6 +26,8 @@ def with_other_words(message: Message, card: Pending, work: Work) -> Settled | N
     def marked(words: str) -> Said:
         return message.reader.marked(words, message.sender, message.at)
 
+    if in_its_words.all_anew(clean(message.text)):
+        return None
     (shown,) = waiting.waits(card).readings
     slot = _slot_of_its_words(message, shown)
     by_values = (
@@ -36,7 +38,7 @@ def with_other_words(message: Message, card: Pending, work: Work) -> Settled | N
     found = slot and redrafted(
         str(shown.slots.get(slot, "")), clean(message.text), marked, by_values=by_values
     )
-    if not found or any(_is_a_matter(message, one) for one in found.remarks):
+    if not found or any(is_a_matter(message, one) for one in found.remarks):
         return None
     return Settled(
         Settles.AMEND, (Reading(shown.intent, {**shown.slots, slot: without_numbers(found.text)}),)
@@ -53,7 +55,7 @@ def _slot_of_its_words(message: Message, shown: Reading) -> str:
     return "note" if goes_out and message.says(Cue.OF_A_SENTENCE) else ""
 
 
-def _is_a_matter(message: Message, remark: str) -> bool:
+def is_a_matter(message: Message, remark: str) -> bool:
     read = message.reader.closely(remark, message.sender, message.at)
     is_a_guess = read.asked is not None and bool(read.asked.choices) and not is_shown_anyway(read)
     deeds = [one for one in read.readings if one.intent in WRITES - _MAY_BE_A_REMARK]

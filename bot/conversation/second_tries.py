@@ -8,6 +8,7 @@ from bot.conversation import (
     choice_and_more,
     fault_more_exactly,
     in_a_few_words,
+    its_free_words,
     matter_in_hand,
     not_done_yet,
     offer_taken,
@@ -37,6 +38,7 @@ def second_tries(
     work: Work,
 ) -> list[SecondTry]:
     return [
+        *its_free_words.second_try(message, waits, work),
         *called_off.the_record(message, work),
         *choice_and_more.second_try(message, waits, goes_on, work),
         *fault_more_exactly.second_try(message, waits, work),

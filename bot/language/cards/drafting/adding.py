@@ -7,14 +7,14 @@ from bot.language.cards.drafting.values import A_DAY, A_NAME, AN_HOUR
 from bot.language.phrase import phrase
 from bot.language.text.surnames import SURNAMES
 
-_FIRST = "开头|抬头|打头|起头|最?前[面边头]|一上来"
+_FIRST = "开头|句首|抬头|打头|起头|最?前[面边头]|一上来"
 _LAST = "(?:屁股|最)?后[面边头]|最后|末[尾了]|结尾|文末|底下|下[面边]|句末"
 _WHERE = (
     f"在?(?:(?:通知|内容|消息|正文|话)(?:[里上中][面头边]?|的)?|[里上][面头边])?(?:(?P<first>{_FIRST})|(?P<last>{_LAST})"
     "|(?P<beside>[^，。 ]{1,16}?)(?:[这那]句话?|[这那]?[几两俩二]个?字)?的?(?:(?P<before>之?前[面边头]?)|之?后[面边头]?))?(?:处|那[里儿])?"
 )
 _TOO = "(?:[再也还要得需多另你请就]|顺[便带]|接着|[给帮替]我|记得){0,4}"
-_ONE = "(?:[一两几]?句话?|[一两]?[条点段行]|一?[下声]|[一两]?个)"
+_ONE = "(?:[两几俩]个?字(?=[：， ])|[一两几]?句话?|[一两]?[条点段行]|一?[下声]|[一两]?个)"
 _THEM = "(?:[他她]们?|大家|书记)"
 _PUTS = "(?:补充|[增添追附]加|[加补添附])"
 _WRITES = "(?:注明|备注|强调|交代|啰嗦|嘱咐|叮嘱|[写说]明(?![天年早])|写清楚?[点些]?|冠以|提(?!醒)|[写来说讲带捎留标接冠缀插注署]|跟(?=[上一个着]))"
@@ -22,7 +22,7 @@ _VERB = (
     f"(?P<firm>{_PUTS}(?:上去?|进去|写)?{_ONE}|{_PUTS}(?:上|进|入)去?|补充|[增添追]加|[加补添](?=[：， “])|[写带捎标跟](?:上|进)去?{_ONE}?|(?:强调|说明(?=一?下)){_ONE}?|(?:注明|备注){_ONE}?|写清楚?[点些]?"
     f"|{_WRITES}[一两]?句话?|[提标]一下|[留少缺漏]了?个|(?:忘[了记]|漏了)[说写]了?|[+])"
     f"|(?P<tells>还有(?:一[个条点件]事?)?|[跟和给]{_THEM}[说讲]{_ONE}?|告诉{_THEM}{_ONE}?|让{_THEM})"
-    f"|(?P<bracket>(?:用|加个?)?括号里?(?:[注写标加][明上]?)?(?!里?的|连同|里面))"
+    f"|(?P<bracket>(?:用|加个?)?括号里?(?:[注写标加][明上]?)?(?!里?的|连同|连?里面))"
     f"|(?:{_PUTS}|{_WRITES}|漏了|少了)(?:上去?|着写?)?{_ONE}?"
 )
 _ADDS = phrase(f"(?P<too>{_TOO}){_WHERE}(?P<also>{_TOO})(?:{_VERB})(?:儿|吧|啊|哈)?[：， ]*(?P<words>.*)")
@@ -46,7 +46,7 @@ _SIGNS = phrase(
 _SO_MANY_CHARACTERS = phrase("[这那]?(?:[几两三四俩仨]个?|[二一]个?)字$|(?<=^.)字$|(?<=”)字样$")
 _QUOTED = phrase("(?:称呼|问候|落款)?“([^”]+)”(?:[，。 ][^“]*)?")
 _ABOUT_IT = phrase(
-    "[，。 ]+(?:(?:别的|其[他余])[都的]?(?:[别不]用?[动变改])|显得|免得[他她]|别让[他她]|差点|[他她]俩一起).*"
+    "[，。 ]+(?:(?:别的|其[他余])[都的]?(?:[别不]用?[动变改])|显得|免得(?:[他她]|以为)|方便[他她]|客气一?点$|别让[他她]|差点|[他她]俩一起).*"
 )
 _IS_ONLY_A_LABEL = phrase(
     "年份|月份|(?:日期|时间|地点|[、和]){1,5}|序号|书名号|引号|括号|落款|称呼|电话|期限|联系人|是.{1,3}|提醒(?:[，我].*)?|完了.*|的.*|一?次.*|..记录|一[遍次]|别的事?|看[到见]|.{1,4}(?:庭|支部|小组)"
@@ -101,7 +101,9 @@ def _put(draft: NoticeDraft, new: str, where: re.Match[str]) -> bool:
     ends_one = (
         any(one.rstrip("，。； ").endswith(beside[-1]) for one in draft.clauses) and not where["before"]
     )
-    if "句" in where.string.replace(new, "") or (ends_one and len(new) > len("并盖章") and new[0] != "（"):
+    if "句" in where.string.replace(new, "") or (
+        ends_one and len(new) > len("并盖章") and new[0] not in "（和及、"
+    ):
         new = f"{new}，" if where["before"] else f"，{new}"
     return draft.insert(new, beside[-1], before=bool(where["before"]))
 

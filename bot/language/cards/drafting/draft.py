@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import dataclass
+from difflib import SequenceMatcher
 
 from bot.language.cards.drafting import values
 from bot.language.cards.drafting.values import Marked, Particular, in_place_of, like, values_in
@@ -9,16 +10,17 @@ from bot.language.phrase import phrase
 from bot.language.text.normalise import LONGEST
 
 _CLAUSE = phrase("[^，。；！？ \n]+[，。；！？ \n]*")
+_ITEM = phrase("[^，。；、 \n]+[，。；、 \n]*")
 _PAUSES = "，。；！？、： \n"
 _QUOTES = "“”‘’'\""
-_A_WHOLE_ONE = "(?:的?[那这][一两几]?(?:半?句话?|[段条行点块])|的?[那这]个?(?:事儿?|要求|说法)|的(?:事[儿情]?|要求|内容|话|部分)|[那这][个些])"
+_A_WHOLE_ONE = "(?:的?[那这][一两几]?(?:半?句话?|[段条行点块项截])|的?[那这]个?(?:事儿?|要求|说法)|的(?:事[儿情]?|要求|内容|话|部分)|[那这][个些])"
 _POINTS_AT_ONE = phrase(f"(?P<what>.+?){_A_WHOLE_ONE}")
 _AROUND = phrase(
-    "^(?:把|将|那么?|还有|然后|另外|再|[里中]面?的|关于|[前后]面的|开头的|最后的?(?=..)|[这那]个(?=..))+|(?:[这那]?[几一二两三四五六俩仨]个?字|[这那]个?词儿?|[这那]个?说法)$"
+    "^(?:把|将|那么?|还有|然后|另外|再|[里中]面?的|关于|[前后]面的|开头的|最后的?(?=..)|[这那]个(?=..))+|(?:(?<=^.)字|[这那]?[几一二两三四五六俩仨]个?字|[这那]个?词儿?|[这那]个?说法)$"
 )
 _BY_PLACE = phrase(
     "(?:(?P<last>最后面?|末尾?|结尾|后[面边头]?)|(?P<first>开头|最前面|前[面边头]?|头)|(?P<middle>中间)|第(?P<nth>[一二三四五]))"
-    "的?[那这]?(?P<many>[一两二三])?(?:半?句.{0,3}|半[截段]|[段条点行]|[个的](?=$))?"
+    "的?[那这]?(?P<many>[一两二三])?(?:半?句.{0,3}|半[截段]|[段条点行项截]|[个的](?=$))?"
 )
 _COUNTED = {"一": 1, "两": 2, "二": 2, "三": 3, "四": 4, "五": 5}
 _BY_KIND = {
@@ -33,24 +35,27 @@ _BY_ITS_TONE = {
 }
 _IN_QUOTES = phrase("“([^”]+)”")
 _ONE_OF_A_ROW = phrase("(?<=、)[^，。；、]+")
-_BRACKETS = phrase("（[^）]*）")
+_BRACKETS = phrase("（[^）]*(?:）|$)")
 _TITLE = phrase("《[^》]*》")
 _TELLS_NOTHING = frozenset("的了请我你您他她是在有不要和与把就都也这那个一事说写提交用，。")
 _LEANS_ON_IT = phrase("[请于在到给由和及并，、]+$")
+_LEFT_HANGING = phrase("（）|(?<=、)、|、(?=$|[，。])")
 A_REST = 3
 """So few characters are no clause."""
 
 
 @dataclass(slots=True)
 class NoticeDraft:
-    """Each change tells whether it could be made."""
+    """Each change tells whether it could be made. `was_quoted`: some of its own words have been pointed at."""
 
     text: str
     marked: Marked
+    literally: bool = False
+    was_quoted: bool = False
 
     @property
     def clauses(self) -> list[str]:
-        return _CLAUSE.findall(self.text)
+        return (_ITEM if self.literally else _CLAUSE).findall(self.text)
 
     def values(self, words: str | None = None) -> list[Particular]:
         return values_in(self.text if words is None else words, self.marked)
@@ -64,7 +69,9 @@ class NoticeDraft:
             *_IN_QUOTES.findall(words)[-1:],
             _AROUND.sub("", words),
         )
-        return next((one for one in (one.strip(_QUOTES) for one in tried) if one and self._places(one)), "")
+        found = next((one for one in (one.strip(_QUOTES) for one in tried) if one and self._places(one)), "")
+        self.was_quoted |= bool(found)
+        return found
 
     def _places(self, words: str) -> list[int]:
         """20 does not stand in 1200, nor 一月 in 十一月."""
@@ -81,8 +88,18 @@ class NoticeDraft:
         whole = _POINTS_AT_ONE.fullmatch(words)
         matter = _AROUND.sub("", whole["what"] if whole else words).strip(_QUOTES).removesuffix("的")
         found = self._by_place(words.removeprefix("把")) or self._that_have(matter) or self._of_a_kind(matter)
+        if not found and self.literally and (stretch := self.shared_with(matter)):
+            return (
+                [one.rstrip(_PAUSES) for one in self._that_have(stretch)] if whole else [self.quoted(stretch)]
+            )
         found = found or [one for one in _ONE_OF_A_ROW.findall(self.text) if matter.endswith(one)]
         return [one.rstrip(_PAUSES) for one in found or self._likest(matter)]
+
+    def shared_with(self, words: str) -> str:
+        """The longest stretch of the text that stands in the words, if that is a word."""
+        at, _, length = SequenceMatcher(None, self.text, words, autojunk=False).find_longest_match()
+        stretch = self.text[at : at + length].strip(_PAUSES)
+        return stretch if len(stretch) > 1 and set(stretch) - _TELLS_NOTHING and self._places(stretch) else ""
 
     def _by_place(self, words: str) -> list[str]:
         found, clauses = _BY_PLACE.fullmatch(words), self.clauses
@@ -96,7 +113,7 @@ class NoticeDraft:
     def _that_have(self, matter: str) -> list[str]:
         if matter.startswith(("括号", "书名")):
             return (_BRACKETS if matter[0] == "括" else _TITLE).findall(self.text)
-        if matter.startswith("逗号后"):
+        if matter.startswith(("逗号后", "逗号以后", "逗号之后")):
             return self.clauses[1:]
         if tone := next((words for name, words in _BY_ITS_TONE.items() if name.search(matter)), None):
             return [one for one in self.clauses if tone.search(one)]
@@ -141,9 +158,9 @@ class NoticeDraft:
             before, _, behind = clause.partition(one)
             before = before if behind.strip(_PAUSES) else _LEANS_ON_IT.sub("", before)
             rest = before + (behind.lstrip("和及、") if not before or before[-1] in "和及、" else behind)
-            is_none = len(rest.strip(_PAUSES)) <= A_REST and not to_the_letter
+            is_none = len(rest.strip(_PAUSES)) <= A_REST and not (to_the_letter or self.literally)
             text = text.replace(clause, "" if is_none or not rest.strip(_PAUSES) else rest, 1)
-        return self._becomes(text)
+        return self._becomes(_LEFT_HANGING.sub("", text))
 
     def strike_its_clause(self, stretches: list[str]) -> bool:
         return self.keep([one for one in self.clauses if not any(part in one for part in stretches)])
@@ -202,6 +219,7 @@ class NoticeDraft:
     def insert(self, words: str, beside: str, *, before: bool) -> bool:
         places = self._places(beside)
         at = places[0] + (0 if before else len(beside)) if places else None
+        self.was_quoted |= at is not None
         return at is not None and self._becomes(self.text[:at] + words + self.text[at:])
 
     def write(self, words: str) -> bool:

@@ -1,6 +1,6 @@
 """What a message asks to be done to a text, clause by clause. A clause that only points at a part tells the next what it is of."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from bot.language.cards.drafting.adding import added
 from bot.language.cards.drafting.draft import NoticeDraft
@@ -18,14 +18,14 @@ LONGEST, MOST_CLAUSES = 200, 10
 _PAUSE = phrase("(?<=[，。；！… ])(?![^“]*”)(?![，。；！… ])")
 _LEADS_IN = phrase(
     "^(?:[哦噢嗯啊哎诶呃额呀唉]+|对了|等[等下]|等一下|不对|不行|不是(?=[，。 ])|[说写打记]错了|不好意思|(?:那个)+就是|那个(?:那个)+|就是|对(?=[，。 ])|我的意思是|我是说|那么?(?![个句段条半些一两])|然后|另外|还是"
-    "|(?:好的?|行|可以)(?=[，。 ])|麻烦你?|请你|请(?=[将把在删])|可否|你?[帮给]我|能不能|可不可以|能否|[，。；！… ])+"
+    "|(?:好的?|行|可以)(?=[，。 ])|麻烦你?|请你|请(?=[将把在删]|[改换][成为])|可否|你?[帮给]我|能不能|可不可以|能否|[，。；！… ])+"
 )
 _TRAILS = phrase(
     "(?:就(?:行|好|可以|成)了?|即可|[好得算]了|好吗|行吗|可以吗|行不行?|[，。 ]其[余他][都的]?不[变动]|[吧啊哈呀呗啦嘛哦]|[，。；！？… ])+$"
 )
-_ANYHOW = "(?:就|也|都|先|还是|给我|干脆|全)*"
+_ANYHOW = "(?:就|也|都|先|还是|给我?|干脆|全|可以|(?<![不需主重])要(?=[改换])|统一)*"
 _NOT = "(?:不要|不用|不必|[别甭莫不])再?(?:[跟和给][他她]们?|告诉[他她]们?|往上|让[^，。]{1,3}?(?=知道|看))?"
-_SAY = "(?:[写提说讲留放加发附带](?:进去|上去?|出来)?|透露|知道|体现|保留|强调|看到)"
+_SAY = "(?:[写提说讲留放加发附带记](?:进去|上去?|出来)?|透露|知道|体现|保留|强调|看到)"
 _AWAY = "(?:[去删拿划抹掐砍剪省](?:掉|了|除|去|走)|删|省略)"
 _STRIKES = (
     phrase(
@@ -42,15 +42,16 @@ _OF_ALL_OF_IT = phrase("通知(?![里上中的])|说不[用要]了|(?<!往外)�
 _OF_SAYING = phrase("[写提说讲]|透露|知道|点名")
 _BY_THE_LETTER = phrase("“|字|[句段]|开头|前[面边头]|[去删拿划砍掐][掉了除去走]|删$")
 _QUOTED = phrase("“([^”]+)”")
+_SET_OFF = phrase("“([^”]+)”吧?[，。 ][^“]*")
 _TO_THE_LETTER = phrase("“|[个俩]字|[去删拿划][掉了除去]")
 _ONLY = phrase("(?:[只就光]保?留|只[要写说]|保?留(?!个))下?(?P<what>.+)")
 _MOVES = phrase(
     "(?P<what>.+?)[挪放移调搁][到在]?(?:(?P<first>最?前[面边头]|开头|第一句)|最?后[面边头]?|末尾|结尾)去?"
 )
 _TWICE = phrase("(?P<what>.+?)(?:[多]+[打写]了(?:一[遍个次])?|重复?了|[打写]重了|[打写]了两[遍个次])")
-_INTO = "(?:[改换][成为到作说用]?|(?:调整|修改|更正|更改|变更|替换)[成为]|写成|应[该当]?(?:[是为作]|[改写][成为作]))"
+_INTO = "(?:→|[改换][成为到作说用]?|(?:调整|修改|更正|更改|变更|替换)[成为]|写成|应[该当]?(?:[是为作]|[改写][成为作]))"
 _REPLACES = phrase(
-    f"(?:(?P<nth>第[一二三]|[前后]面?[那一]|最后[那一])个)?(?P<what>.+?){_ANYHOW}{_INTO}[： ]?(?P<new>(?!一?下$|个).+)"
+    f"(?:(?P<nth>第[一二三]|[前后]面?[那一]|最后[那一])个)?(?P<what>“[^”]+”|.+?){_ANYHOW}{_INTO}[： ]?(?P<new>(?!一?下$|个).+)"
 )
 _NTH = {"第一": 0, "第二": 1, "第三": 2, "前": 0, "后": -1, "最后": -1}
 _IS_WRONG = phrase(
@@ -62,11 +63,11 @@ _THIS_NOT_THAT = phrase(
     "(?:应该)?是?(?P<new>[^，。 是]{1,12}?)[，。 ]*不是(?P<what>[^，。 ]{1,12})(?P<rest>[，。 ].*)?"
 )
 _ALL_ANEW = phrase(
-    "重新?[写说](?:一[下遍])?|换[个种]说法|(?:整个|全部?)都?[换改][掉了]|[就那]?(?:这[么样]|改成这样)[说写发](?=吧?(?:$|[，： ]))"
+    "重新?(?:[写说填]过?|表述)(?:一[下遍])?|换[个种](?:.{2}的)?说法|换句话(?:跟[他她]们?)?说|写(?:完整|具体)一?[点些](?=：)|(?:整个|全部?)都?[换改][掉了]|[就那]?(?:这[么样]|改成这样)[说写发](?=吧?(?:$|[，： ]))"
 )
 _ANEW = phrase(
     f"(?:(?:{_ALL_ANEW.pattern})吧?|(?:内容|整个|全部?|整句话?)(?:都|就)?(?:[改换写][成为]|是)|改成这样(?=[，： ])"
-    "|你?就(?:跟[他她]们?)?[说写]成?|写成|写(?=“[^”]{10,}”$|：.{10})|要说(?=让)|你?(?:给我?|帮我)?[改换][成为](?=：|.{12})|直接[说写])[，： ]*(?P<new>.{4,})"
+    "|你?就(?:跟[他她]们?)?[说写]成?|写成|写(?=“[^”]{10,}”$|：.{10})|要说(?=让)|你?(?:给我?|帮我)?[改换][成为](?=：|.{12})|直接[说写]|改说)[，： ]*(?:就[说写])?(?P<new>.{4,})"
 )
 _WHY_ALL_ANEW = phrase(
     "^(?:[别不行哎呀啊]+[，。！ ])?这(?:话|[样么][说写发])[^：]{0,24}?[，。！ ]+(?=你?(?:改成|就说|写成)：)"
@@ -83,28 +84,37 @@ _IS_OF_SOMETHING_ELSE = phrase(
 
 @dataclass(slots=True)
 class Redrafted:
-    """`remarks`: the clauses that were taken for no order, or only perhaps for one."""
+    """`remarks`: the clauses that were taken for no order, or only perhaps for one. `quotes`: an order has words of the text."""
 
     text: str
     remarks: list[str]
+    quotes: bool
 
 
-def redrafted(text: str, message: str, marked: Marked, *, by_values: bool) -> Redrafted | None:
+def redrafted(
+    text: str, message: str, marked: Marked, *, by_values: bool, literally: bool = False
+) -> Redrafted | None:
     """None where the message orders nothing of the text.
 
     Args:
         by_values: a day or a name that is merely said takes the place of the one in the text.
+        literally: it is a heading or a note, of which any word may go by itself.
     """
     if len(message) > LONGEST or len(_PAUSE.findall(message)) > MOST_CLAUSES or _IS_A_NO.search(message):
         return None
-    clerk, message = _Clerk(NoticeDraft(text, marked), by_values), _WHY_ALL_ANEW.sub("", message)
+    clerk, message = _Clerk(NoticeDraft(text, marked, literally), by_values), _WHY_ALL_ANEW.sub("", message)
     if (turned := _THIS_NOT_THAT.fullmatch(_bare(message))) and clerk.draft.quoted(turned["what"]):
         message = f"不是{turned['what']}，是{turned['new']}{turned['rest'] or ''}"
     clauses = [one for one in _PAUSE.split(message) if one]
     while clauses:
         clauses = clauses[clerk.does(clauses) :]
-    is_elsewhere = any(_IS_OF_SOMETHING_ELSE.search(one) or mood.asks(one) for one in clerk.remarks)
-    return None if clerk.draft.text == text or is_elsewhere else Redrafted(clerk.draft.text, clerk.remarks)
+    remarks = [one.removesuffix("呢") if clerk.draft.was_quoted else one for one in clerk.remarks]
+    is_elsewhere = any(_IS_OF_SOMETHING_ELSE.search(one) or mood.asks(one) for one in remarks)
+    return (
+        None
+        if clerk.draft.text == text or is_elsewhere
+        else Redrafted(clerk.draft.text, clerk.remarks, clerk.draft.was_quoted)
+    )
 
 
 def _bare(words: str) -> str:
@@ -141,12 +151,13 @@ class _Clerk:
         """称呼改一下 ‖ 各位书记: they begin or end as the old ones do."""
         old = self.pointed[0]
         is_alike = old[:2] == words[:2] or old[-2:] == words[-2:]
+        is_alike = is_alike and (old[0] == words[0] or not words.startswith(("是", "而是")))
         return (
             is_alike and not self.before and abs(len(words) - len(old)) <= 2 and not self._is_an_order(words)
         )
 
     def _on_trial(self) -> "_Clerk":
-        return _Clerk(NoticeDraft(self.draft.text, self.draft.marked), by_values=False)
+        return _Clerk(replace(self.draft), by_values=False)
 
     def _is_an_order(self, words: str) -> bool:
         """To take something out, or to put something in its place."""
@@ -174,7 +185,7 @@ class _Clerk:
         found = _ANEW.fullmatch(words)
         if found is None:
             return False
-        new = found["new"].strip("“”")
+        new = set_off[1] if (set_off := _SET_OFF.fullmatch(found["new"])) else found["new"].strip("“”")
         if self.pointed and not (
             self.before and self.draft.text in new
         ):  # else he says all that is left again
@@ -226,7 +237,9 @@ class _Clerk:
             to_the_letter = not is_it and bool(
                 self.draft.quoted(found["what"]) and _TO_THE_LETTER.search(words)
             )
-            is_whole = is_it or (_OF_ITS_CLAUSE.search(found["what"]) and not to_the_letter)
+            is_whole = not self.draft.literally and (
+                is_it or (_OF_ITS_CLAUSE.search(found["what"]) and not to_the_letter)
+            )
             if (
                 meant
                 and not self._is_its_point(meant, words)
@@ -242,6 +255,8 @@ class _Clerk:
     def _is_its_point(self, meant: list[str], order: str) -> bool:
         """总结先不要了, of a notice that asks for one: he may want none of it sent."""
         first, *rest = self.draft.clauses
+        if self.draft.literally:
+            return False
         if _OF_ALL_OF_IT.search(order):
             return True
         is_short = len(first) <= len("".join(rest)) + 2 and _OF_SAYING.search(order)

@@ -1,0 +1,50 @@
+"""把青年换成法院, “简单”去掉: a topic, a fault or a reason on a card is edited as the words of a notice are [decision 233]."""
+
+from bot.chat import Reply
+from bot.conversation import waiting
+from bot.conversation.change_by_change import facts_of
+from bot.conversation.handling import together
+from bot.conversation.redrafting import is_a_matter
+from bot.conversation.router import Message
+from bot.conversation.second_try import SecondTry, Tried
+from bot.language.cards.drafting.fields import Edited, edited, free_words, has_taken_an_order
+from bot.language.context import how_it_went
+from bot.language.intents import Intent, Reading
+from bot.language.text.normalise import clean
+from bot.store.pendings import Pending
+from bot.store.work import Work
+
+
+def second_try(message: Message, card: Pending | None, work: Work) -> list[SecondTry]:
+    """All that comes of it is the card once more, also where the words were taken for a yes or a no."""
+    if card is None or not card.shown or len(card.readings) != 1 or card.expires_at <= message.at:
+        return []
+    if message.tap or message.quoted or message.intent is Intent.REFUSE_SECRET:
+        return []
+    (shown,) = waiting.waits(card).readings
+    edit = edited(
+        shown, clean(message.text), lambda words: message.reader.marked(words, message.sender, message.at)
+    )
+    if edit is None or (not edit.is_to_the_letter and any(is_a_matter(message, one) for one in edit.remarks)):
+        return []
+
+    def anew() -> Reply:
+        work.pending.drop(card.address)
+        return together(message, [edit.card], work)
+
+    return [SecondTry(lambda usual: _gives_way(usual, shown, edit), anew)]
+
+
+def _gives_way(usual: Tried, shown: Reading, edit: Edited) -> bool:
+    """Words that stand on the card and are quoted outweigh all else. Other edits come only where nothing was made of the message."""
+    if [one.intent for one in usual.waits] != [shown.intent]:
+        return edit.is_to_the_letter or (usual.is_poor and not usual.waits)
+    before, now = facts_of(shown.slots), facts_of(usual.waits[0].slots)
+    changed = {name for name in {*before, *now} if (before.get(name) or None) != (now.get(name) or None)}
+    if not changed:
+        return edit.is_to_the_letter or how_it_went.passes_it_over(usual.reply.text) or usual.is_poor
+    old, usually, anew = (
+        free_words(one, edit.slot).replace("，", "") for one in (before, now, edit.card.slots)
+    )
+    is_better = edit.is_to_the_letter or has_taken_an_order(old, usually)
+    return changed <= {edit.slot, "more_topics"} and usually != anew and is_better
