@@ -17,12 +17,17 @@ from bot.language.slots.free import Found, free_words, from_first_to_last, words
 from bot.language.slots.inspection import is_still_to_come
 from bot.language.slots.nudging import WORDS
 from bot.language.slots.topics import THEMED
+from bot.language.text.secrecy import without_numbers
 from bot.language.weighed.free_words import Free, Told, is_weighed
 
 Readings = tuple[Reading, ...]
 A_FAULT = 20.0
 """So much must speak for one, where a visit is reported."""
 _WHAT_CAME_OF_IT = phrase("(?:^|[，。； 上议还并])(?:决定|决议|强调|议定)")
+_ONE_OF_THEM = phrase("[一二三四五]是([^，。； ]{2,30})")
+_ONE_BY_ONE = phrase(
+    f"(?:(?:研究|讨论|商量)了?[两三四五几]件事|议题有[两三四五]个)[，： ]+((?:{_ONE_OF_THEM.pattern}(?:[，。； ]+|$)){{2,5}})(?!.*[二三四五]是)"
+)
 _NUMBERED = phrase(f"议[题程]：{NUMBER}[.、][^，。]+[； ]{NUMBER}[.、]")
 
 
@@ -69,6 +74,11 @@ def _as_weighed(said: Said, meetings: Readings) -> Readings:
     found, events = free_words(said, Told.MEETING, meetings), [one.slots.get("event") for one in meetings]
     if any(map(said.has, (THEMED, _WHAT_CAME_OF_IT, _NUMBERED))):
         return meetings  # resolving.py tells topics from points and resolutions
+    if [one.intent for one in meetings] == [Intent.LOG_MEETING] and (
+        listed := _ONE_BY_ONE.search(said.words)
+    ):
+        first, *more = map(without_numbers, _ONE_OF_THEM.findall(listed[1]))
+        return (_with(_of_a_meeting(meetings[0], found), {"topic": first, "more_topics": more}),)
     if len(meetings) == 1:
         return (_with_its_title(said, _of_a_meeting(meetings[0], found)),)
     topics = {one.slots.get("topic") for one in meetings}
@@ -99,9 +109,20 @@ _BEHIND_WHO_LECTURES = phrase(
 
 def _with_its_title(said: Said, meeting: Reading) -> Reading:
     """党课，赵磊讲，廉洁司法: words that can be nothing else, right behind who gives it."""
-    lacks_one = meeting.slots.get("event") == Event.PARTY_LECTURE and "topic" not in meeting.slots
+    is_a_lecture = meeting.slots.get("event") == Event.PARTY_LECTURE
+    halves = [*meeting.slots.get("topic", "").split("、"), *meeting.slots.get("more_topics", ())]
+    if is_a_lecture and (whole := _in_two_halves(said.words, halves)):
+        return _with(meeting, {"topic": whole, "more_topics": []})
+    lacks_one = is_a_lecture and "topic" not in meeting.slots
     title = _BEHIND_WHO_LECTURES.search(said.text) if lacks_one else None
     return _with(meeting, {"topic": title[1]}) if title and title[1] not in str(meeting.slots) else meeting
+
+
+def _in_two_halves(words: str, halves: Sequence[str]) -> str:
+    """题目是严格公正司法，做新时代…: one title, word for word."""
+    first, *others = map(re.escape, halves)
+    found = re.search(f"题目[是为叫：]?({first}[， ].?{others[0]})", words) if len(others) == 1 else None
+    return found[1] if found else ""
 
 
 _ALL_CAME = phrase("(?<=[室厅楼庭])[全都]到?$")

@@ -21,6 +21,10 @@ _ITS_ARRANGEMENTS = phrase(
     f"(?P<before>{EVENT}.*(?:研究|讨论|商量)了|[主议]题[是为：](?:研究|讨论|商量)了?)"
     f"(?P<words>(?:(?:{DAY}|{PERIOD})的?)?{EVENT})(?=的?(?:安排|事宜|方案|筹备|准备)(?:工作)?(?:[，。 ]|$))"
 )
+_A_POINT_OF_ITS_AGENDA = phrase(
+    f"(?P<before>(?:[一二三四五]|{NUMBER})是(?:研究|讨论)?)"
+    f"(?P<words>(?:{PERIOD}的?)?{EVENT})(?=的?(?:安排|事宜|方案|筹备|准备|计划))"
+)
 _WHO_NOTED_A_TALK = phrase(f"(?P<before>^(?!.*{EVENT}).*谈话对象.*记录人[：是]?)(?P<words>{NAME})")
 _IN_BETWEEN = phrase(f"(?P<before>{DAY}.*{DAY}.*[中期]间的?那?(?:{NUMBER}|几)个)(?P<words>{DAY})")
 """4号走16号回，中间那两个周五: no third day."""
@@ -53,6 +57,10 @@ _WHERE_THEY_MAY_BE = (
     (phrase("小时[以之]?外"), _OFF_DUTY),
     (phrase("的学习(?:计划|方案)"), _ITS_PLAN),
     (phrase("(?:研究|讨论|商量).{3,14}(?:安排|事宜|方案|筹备|准备)"), _ITS_ARRANGEMENTS),
+    (
+        phrase("(?:研究|讨论|商量|议题).{0,8}一是.{2,80}(?:安排|事宜|方案|筹备|准备|计划)"),
+        _A_POINT_OF_ITS_AGENDA,
+    ),
     (phrase("谈话对象.*记录人"), _WHO_NOTED_A_TALK),
     (phrase("[中期]间"), _IN_BETWEEN),
     (phrase("(?:党校|学院|外地|外出)学习.*假|假.*(?:党校|学院|外地|外出)学习"), _STUDY_ELSEWHERE),
