@@ -10,12 +10,10 @@ import sys
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from enum import StrEnum
-from pathlib import Path
 
-from benchmarks.plainly import Court, in_a_court
+from benchmarks.plainly import Court, report
 from benchmarks.reading import UNSEEN
 from bot.language.text.normalise import clean
-from bot.store import Work
 
 
 class Mark(StrEnum):
@@ -34,28 +32,16 @@ def _mark(sent: Sequence[str], wanted: str, unwanted: str) -> Mark:
     return Mark.MORE if any(one and clean(one) in told for one in unwanted.split("|")) else Mark.WHOLE
 
 
-def measured(court: Court, collection: Path, *, misses: bool) -> Iterator[str]:
+def measured(court: Court, title: str, lines: Sequence[str], *, misses: bool) -> Iterator[str]:
     counted: Counter[Mark] = Counter()
-    for line in collection.read_text(encoding="utf-8").splitlines():
+    for line in lines:
         name, message, wanted, unwanted = f"{line}\t".split("\t")[:4]
         answer, sent = court.sent(name, message)
         counted[mark := _mark(sent, wanted, unwanted)] += 1
         if misses and mark is not Mark.WHOLE:
             yield f"{mark.name} {name}：{message}\n    → {answer.partition('确认请回复')[0]!r}"
-    yield f"{collection.stem:16}{counted.total():6}" + "".join(f"{counted[one]:19}" for one in Mark)
-
-
-def main(arguments: Sequence[str]) -> None:
-    named = [Path(one) for one in arguments if one != "--misses"]
-
-    def run(work: Work) -> None:
-        court = Court(work)
-        print(f"{'lines':>22}" + "".join(f"{one:>19}" for one in Mark))
-        for one in named or sorted((UNSEEN / "notices").glob("*.tsv")):
-            print("\n".join(measured(court, one, misses="--misses" in arguments)), flush=True)
-
-    in_a_court(run)
+    yield f"{title:16}{counted.total():6}" + "".join(f"{counted[one]:19}" for one in Mark)
 
 
 if __name__ == "__main__":
-    main(sys.argv[1:])
+    report(sys.argv[1:], UNSEEN / "notices", Mark, measured)

@@ -10,12 +10,13 @@ Lines whose plain sentences lead nowhere tell nothing, and are left out.
 import re
 import sys
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import Protocol
 
 from sqlalchemy import text as sql
 
@@ -68,7 +69,11 @@ class Mark(StrEnum):
     WRONG = "other, at once"
 
 
-HEADING = f"{'lines':>22}" + "".join(f"{one:>19}" for one in Mark)
+def heading(marks: Iterable[str]) -> str:
+    return f"{'lines':>22}" + "".join(f"{one:>19}" for one in marks)
+
+
+HEADING = heading(Mark)
 
 
 @dataclass(frozen=True, slots=True)
@@ -201,15 +206,20 @@ def measured(court: Court, title: str, lines: Sequence[str], *, misses: bool) ->
     yield f"{title:16}{counted.total():6}" + "".join(f"{counted[one]:19}" for one in Mark)
 
 
-def main(arguments: Sequence[str]) -> None:
-    collections = [Path(one) for one in arguments if one != "--misses"] or sorted(IN_SCENE.glob("*.tsv"))
+class Measure(Protocol):
+    def __call__(self, court: Court, title: str, lines: Sequence[str], *, misses: bool) -> Iterator[str]: ...
+
+
+def report(arguments: Sequence[str], folder: Path, marks: Iterable[str], measure: Measure) -> None:
+    """Of the collections that are named, else of all in the folder."""
+    collections = [Path(one) for one in arguments if one != "--misses"] or sorted(folder.glob("*.tsv"))
 
     def run(work: Work) -> None:
         court = Court(work)
-        print(HEADING)
+        print(heading(marks))
         for one in collections:
             lines = one.read_text(encoding="utf-8").splitlines()
-            print("\n".join(measured(court, one.stem, lines, misses="--misses" in arguments)), flush=True)
+            print("\n".join(measure(court, one.stem, lines, misses="--misses" in arguments)), flush=True)
 
     in_a_court(run)
 
@@ -224,4 +234,4 @@ def in_a_court(run: Callable[[Work], None]) -> None:
 
 
 if __name__ == "__main__":
-    main(sys.argv[1:])
+    report(sys.argv[1:], IN_SCENE, Mark, measured)

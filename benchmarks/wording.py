@@ -11,11 +11,9 @@ import sys
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from enum import StrEnum
-from pathlib import Path
 
-from benchmarks.plainly import Court, in_a_court
+from benchmarks.plainly import Court, report
 from benchmarks.reading import UNSEEN
-from bot.store import Work
 
 STAYS = "="
 _WORDS = re.compile("【请确认】.*?[，：\n](?:内容|附言|主题|问题)：([^\n]*)", re.DOTALL)
@@ -41,30 +39,18 @@ def _mark(before: str, after: str, wanted: str, unwanted: str) -> Mark:
     return Mark.RIGHT if is_right else Mark.OTHERWISE
 
 
-def measured(court: Court, collection: Path, *, misses: bool) -> Iterator[str]:
+def measured(court: Court, title: str, lines: Sequence[str], *, misses: bool) -> Iterator[str]:
     """Lines whose first message gives no card with words tell nothing, and are left out."""
     counted: Counter[Mark] = Counter()
-    for line in collection.read_text(encoding="utf-8").splitlines():
+    for line in lines:
         name, notice, change, wanted, unwanted = line.split("\t")
         card, answer = court.answers(name, [notice, change])
         if before := _words_on(card):
             counted[mark := _mark(before, _words_on(answer), wanted, unwanted)] += 1
             if misses and mark is not Mark.RIGHT:
                 yield f"{mark.name} {before} ‖ {change} → {_words_on(answer) or answer[:30]!r}"
-    yield f"{collection.stem:16}{counted.total():6}" + "".join(f"{counted[one]:19}" for one in Mark)
-
-
-def main(arguments: Sequence[str]) -> None:
-    named = [Path(one) for one in arguments if one != "--misses"]
-
-    def run(work: Work) -> None:
-        court = Court(work)
-        print(f"{'lines':>22}" + "".join(f"{one:>19}" for one in Mark))
-        for one in named or sorted((UNSEEN / "wording").glob("*.tsv")):
-            print("\n".join(measured(court, one, misses="--misses" in arguments)), flush=True)
-
-    in_a_court(run)
+    yield f"{title:16}{counted.total():6}" + "".join(f"{counted[one]:19}" for one in Mark)
 
 
 if __name__ == "__main__":
-    main(sys.argv[1:])
+    report(sys.argv[1:], UNSEEN / "wording", Mark, measured)

@@ -8,7 +8,6 @@ from bot.conversation.redrafting import is_a_matter
 from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry, Tried
 from bot.language.cards.drafting.fields import Edited, edited, free_words, has_taken_an_order
-from bot.language.context import how_it_went
 from bot.language.intents import Intent, Reading
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
@@ -36,15 +35,15 @@ def second_try(message: Message, card: Pending | None, work: Work) -> list[Secon
 
 
 def _gives_way(usual: Tried, shown: Reading, edit: Edited) -> bool:
-    """Words that stand on the card and are quoted outweigh all else. Other edits come only where nothing was made of the message."""
+    """To an edit to the letter, unless more than those words is changed; to any, where it has made an order the new words."""
+    if len(usual.waits) > 1:  # 再加一条：… is a further one beside it
+        return False
     if [one.intent for one in usual.waits] != [shown.intent]:
-        return edit.is_to_the_letter or (usual.is_poor and not usual.waits)
+        return edit.is_to_the_letter
     before, now = facts_of(shown.slots), facts_of(usual.waits[0].slots)
     changed = {name for name in {*before, *now} if (before.get(name) or None) != (now.get(name) or None)}
-    if not changed:
-        return edit.is_to_the_letter or how_it_went.passes_it_over(usual.reply.text) or usual.is_poor
     old, usually, anew = (
         free_words(one, edit.slot).replace("，", "") for one in (before, now, edit.card.slots)
     )
-    is_better = edit.is_to_the_letter or has_taken_an_order(old, usually)
-    return changed <= {edit.slot, "more_topics"} and usually != anew and is_better
+    is_only_of_them = edit.is_to_the_letter and changed <= {edit.slot, "more_topics"}
+    return usually != anew and (is_only_of_them or has_taken_an_order(old, usually))

@@ -218,9 +218,9 @@ _STRIKE = phrase(
     f"(?:不对|嗯|好|那)?[，。 ]*(?:把|将)?(?:(?:问题|主题|内容|描述|备注)(?:[里中后前][面头]?的?)把?)?(?:[前后]面的?|开头的?|最后的?)?{_Q}(?P<words>.{{1,40}}?){_Q}(?:[这那]?[几两三四五六]?个?字|这句话?)?"
     "(?:去掉|去了|删掉|删了|拿掉|划掉|不要写?)(?:吧|了|就行)?(?:[， ]?那是.*)?[。！ ]*"
 )
-_TOO_MUCH = phrase("[“「](?P<words>[^”」]{1,40})[”」](?![^，。]*[改换留])")
-_IS_TO_GO = phrase("^(?!.*(?:别|不[要用能])[去删拿划]).*(?:多了|多余|[去删拿划]掉|删[了去除])")
-"""主题里多了“…”这几个字，请去掉: in whatever words, of the one thing that is quoted."""
+_STRIKE_THESE = phrase(
+    "(?:地点|主题|题目|内容|问题)?[里中]?(?:去掉|删掉|删去|删除)[“「](?P<words>[^”」]{1,40})[”」](?:[这那]?.?个?字)?[。！ ]*"
+)
 _SLOTS = {
     "地点": ("place",), "主题": ("topic",), "题目": ("topic",), "内容": ("words", "text", "topic", "note"),
 }  # fmt: skip
@@ -239,8 +239,7 @@ _IN_WORDS = (WORDS, "text", "topic", "note", "place")
 
 def struck_out(text: str, waits: Waiting) -> tuple[Reading, ...]:
     """把“回答你的”去掉: the card without these words; nothing where they do not stand on it."""
-    is_quoted = text.count("“") + text.count("「") == 1 and _IS_TO_GO.match(text)
-    found = _STRIKE.fullmatch(text) or (_TOO_MUCH.search(text) if is_quoted else None)
+    found = _STRIKE.fullmatch(text) or _STRIKE_THESE.fullmatch(text)
     changed = tuple(_without(one, found["words"].strip()) for one in waits.readings) if found else ()
     return changed if changed != waits.readings else ()
 

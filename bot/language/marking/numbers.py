@@ -60,7 +60,7 @@ def chinese(words: str) -> int | None:
 
 def small(words: str) -> int:
     """A number that is known to be written as one, or 0."""
-    value = int(words) if words.isascii() else chinese(words)
+    value = int(words) if words.isdecimal() else chinese(words)
     return value or 0
 
 

@@ -45,5 +45,5 @@ def rows_at(said: Said, found: re.Match[str], count: int) -> frozenset[int]:
         return frozenset(
             (range(count - many, count) if "后" in found["end"] else range(many)) if many <= count else ()
         )
-    nth = small(said.marks.plain(found["nth"] or found["numbered"]).strip("第条个项点号")) or 0
+    nth = small(said.marks.plain(found["nth"] or found["numbered"]).strip("第条个项点号#")) or 0
     return frozenset({nth - 1} if 0 < nth <= count else ())

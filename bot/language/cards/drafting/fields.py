@@ -22,8 +22,10 @@ _BY_ITS_NAME = {
     for slot, words in _CALLED.items()
 }
 _IS_OF_THE_WORDS = phrase(
-    "“|[字词句]|[前后][面边头]?再?[加补添写]|开头|末尾|结尾|接着写|说法|表述|写(?:具体|完整|清楚)|重新?[写填]|括号"
+    "“|[个俩二的]字|[这那个用]词|句|[那这]一?项|[前后][面边头]?再?[加补添写]|开头|末尾|结尾|接着写|说法|表述|写(?:具体|完整|清楚)|重新?[写填]|括号"
 )
+_IS_OF_THE_MATTER = phrase("[改换挪]到|不[用必要]?[交报收]了")
+"""党员大会改到周五, 材料不用交了: of the thing, and not of the words for it."""
 _OF_A_SENTENCE = phrase("[一那这半两]句")
 _AWAY = "(?:[去删拿划]掉|删[了除]|不用写)"
 _NO_PAUSE = phrase(
@@ -31,7 +33,7 @@ _NO_PAUSE = phrase(
 )
 """Where a voice has left out the comma before an order, or behind it."""
 _ONE_TOO_MANY = phrase(
-    "(?:[前后][面边头]|开头|最后|末尾)?多[打写]?[了出]了?一?个“?([^，。 “”]{1,4}?)”?字?[，。 ]*给?(?:[去删拿]掉|删了|$)"
+    "(?:[前后][面边头]|开头|最后|末尾)?多[打写]?[了出]了?一?个?“?([^，。 “”]{1,20}?)”?(?:这?[几两三]?个?字)?[，。 ]*[给请]?(?:[去删拿]掉|删了|$)"
 )
 _IS_AN_ORDER = phrase(
     "[去删拿划]掉|删[了去除]|多了|[改换][成为]|不要(?:了|$)|[那这]半?句|只留|[加添写]上|[补写]进去|添到|就写|直接写|^应该是|^完整点|[俩个]字"
@@ -69,6 +71,8 @@ def has_taken_an_order(before: str, now: str) -> bool:
 def edited(card: Reading, message: str, marked: Marked) -> Edited | None:
     if WORDS in card.slots or card.intent in (Intent.AMEND, Intent.REVOKE, Intent.LEAVE):
         return None
+    if _IS_OF_THE_MATTER.search(message):
+        return None
     slots = [one for one in _CALLED if free_words(card.slots, one)]
     named = [one for one in slots if _NAMES_IT[one].search(message)]
     if card.slots.get("notify") and not named and _OF_A_SENTENCE.search(message):
@@ -79,5 +83,6 @@ def edited(card: Reading, message: str, marked: Marked) -> Edited | None:
         found = redrafted(text, _BY_ITS_NAME[slot].sub("", orders), marked, by_values=False, literally=True)
         if found and (found.quotes or is_the_one) and not has_taken_an_order(text, found.text):
             now = Reading(card.intent, {**card.slots, **_with(card, slot, without_numbers(found.text))})
-            return Edited(now, slot, found.remarks, found.quotes or bool(_IS_OF_THE_WORDS.search(message)))
+            is_plain = found.quotes or _IS_OF_THE_WORDS.search(message) is not None
+            return Edited(now, slot, found.remarks, is_plain)
     return None
