@@ -110,6 +110,7 @@ class Heard(NamedTuple):
     sense: Sense
     typed: str = ""  # where `text` is without its greeting and thanks, or in plainer words
     is_pieced: bool = False  # something is left out on a guess: nothing of it is written without a card
+    led_in: str = ""  # all his words, where it is heard without their lead-in
 
 
 NO_SENSE = Sense(Understanding(()))
@@ -133,6 +134,17 @@ class Listener:
             self._reader = Reader(roster, self._house.calendar, self._house.standard)
             self._roster, self._refrains = roster, {}
         return self._reader
+
+    def hear_its_point(self, incoming: Incoming, roster: Roster) -> Heard:
+        """As if nothing waited for an answer [decision 234]."""
+        speaker = roster.at(incoming.address.platform, incoming.address.user)
+        if speaker is None or incoming.tap or incoming.quoted or incoming.address.chat:
+            return self.hear(incoming, roster)
+        speaker = speaker.acting_on(incoming.at.date())
+        point = self.reader(roster).begun_at_once(incoming.text, speaker, incoming.at, nothing_waits=True)
+        if point == incoming.text:
+            return self.hear(incoming, roster)
+        return self.hear(replace(incoming, text=point), roster)._replace(led_in=incoming.text)
 
     def hear(self, incoming: Incoming, roster: Roster) -> Heard:
         if both := apart_from_its_quote(incoming.text):

@@ -107,7 +107,7 @@ class Dialogue:
 
     def hear(self, incoming: Incoming, roster: Roster) -> Heard:
         """Who speaks and what it means; pure."""
-        return self._listener.hear(incoming, roster)
+        return self._listener.hear_its_point(incoming, roster)
 
     def remember(self, heard: Heard, work: Work) -> None:
         """What is asked, for what may go on with it."""
@@ -129,6 +129,10 @@ class Dialogue:
         Raises:
             MustWrite: it may not, and the scene made more of a question than its words showed.
         """
+        if heard.led_in and work.pending.get(str(heard.incoming.address)):  # 好的 may be its yes
+            if not may_write:
+                raise MustWrite
+            heard = self._listener.hear(replace(heard.incoming, text=heard.led_in), heard.roster)
         if heard.speaker is None or heard.sense.bare or not heard.text:
             return self._as_one(heard, work, may_write=may_write)
         message = self._listener.message(heard, heard.speaker)
@@ -141,7 +145,7 @@ class Dialogue:
             return found or self._as_one(heard, work, may_write=may_write, is_pieced=is_pieced)
 
         def alone(words: str) -> Reply:
-            return self._alone(self.hear(replace(heard.incoming, text=words), heard.roster), work)
+            return self._alone(self._listener.hear(replace(heard.incoming, text=words), heard.roster), work)
 
         def in_earnest() -> Reply:
             if not may_write or heard.sense.meant is not None:
@@ -375,7 +379,7 @@ class Dialogue:
     def _goes_on(self, message: Message, work: Work, words: str, *, is_pieced: bool = False) -> Reply:
         """Some of its words, as a message that follows it."""
         words = last_year.as_he_has_said(message, words)
-        heard = self.hear(Incoming(message.id, message.address, message.at, words), message.roster)
+        heard = self._listener.hear(Incoming(message.id, message.address, message.at, words), message.roster)
         heard = heard._replace(sense=heard.sense.otherwise or heard.sense)  # it needs its scene
         part = replace(
             self._listener.message(heard, message.sender), is_pieced=is_pieced or message.is_pieced

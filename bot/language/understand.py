@@ -63,6 +63,7 @@ from bot.language.plain_forms.likewise import each_in_full
 from bot.language.pruning.abridging import abridged, for_a_card
 from bot.language.pruning.in_the_end import in_the_end
 from bot.language.pruning.letter import its_body, without_formulas
+from bot.language.pruning.midway import its_point
 from bot.language.pruning.row_by_row import row_by_row
 from bot.language.pruning.standing import Read, what_stands
 from bot.language.pruning.struck_through import without_what_is_struck
@@ -145,11 +146,17 @@ class Reader:
         return as_pasted(closed_up(text, names), names, marked, lambda one: read(one, speaker, at), plainly)
 
     def _plainly(self, text: str, speaker: Person, at: datetime) -> Understanding:
-        text = self._as_no_letter(text, speaker, at)
+        text = self._as_no_letter(self.begun_at_once(text, speaker, at), speaker, at)
         plain = without_courtesy(text)
         if plain != text and is_a_matter(text, found := self._as_typed(plain, speaker, at)):
             return found
         return self._as_typed(text, speaker, at)
+
+    def begun_at_once(self, text: str, speaker: Person, at: datetime, *, nothing_waits: bool = False) -> str:
+        """Without its lead-in, and a question without his reason for it."""
+        return its_point(
+            text, speaker.name, self._people, lambda words: self._as_typed(words, speaker, at), nothing_waits
+        )
 
     def _as_no_letter(self, text: str, speaker: Person, at: datetime) -> str:
         """Its body, where that is a matter. In a verdict, who is named may be the one that it is of."""

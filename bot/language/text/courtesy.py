@@ -35,8 +35,7 @@ def without_courtesy(text: str) -> str:
     """And without the full stop that dictation puts behind everything; as it is where nothing else is said."""
     if len(text) > LONGEST:
         return text
-    opening = _BEFORE.match(text) or _ECHO.match(text)
-    rest = text[opening.end() :] if opening else text
+    rest = without_greeting(text)
     near_the_end = max(len(rest) - _TAIL, 0)
     thanks = _BEHIND.search(rest, near_the_end) if _MAY_END_SO.search(rest, near_the_end) else None
     is_dictated = thanks is not None and thanks[0][0].isalnum() and _DICTATES.search(rest) is not None
@@ -44,6 +43,11 @@ def without_courtesy(text: str) -> str:
     bare = rest.rstrip(_STOPS)
     rest = rest if len(bare) <= A_WORD and bare != rest and _may_waver(rest) else bare
     return rest or text
+
+
+def without_greeting(text: str) -> str:
+    opening = _BEFORE.match(text) or _ECHO.match(text)
+    return text[opening.end() :] if opening else text
 
 
 def _may_waver(words: str) -> bool:
