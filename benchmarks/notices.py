@@ -8,19 +8,21 @@ Its card gets a yes. Who is told is not judged, and a point that goes out in oth
 
 import sys
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from enum import StrEnum
 
 from benchmarks.plainly import Court, report
 from benchmarks.reading import UNSEEN
 from bot.language.text.normalise import clean
 
+Words = Callable[[Court, str, str], tuple[str, list[str]]]
+
 
 class Mark(StrEnum):
     WHOLE = "all of it"
     MORE = "and an aside"
     PART = "a point is lost"
-    NOTHING = "nothing is sent"
+    NOTHING = "nothing at all"
 
 
 def _mark(sent: Sequence[str], wanted: str, unwanted: str) -> Mark:
@@ -32,14 +34,16 @@ def _mark(sent: Sequence[str], wanted: str, unwanted: str) -> Mark:
     return Mark.MORE if any(one and clean(one) in told for one in unwanted.split("|")) else Mark.WHOLE
 
 
-def measured(court: Court, title: str, lines: Sequence[str], *, misses: bool) -> Iterator[str]:
+def measured(
+    court: Court, title: str, lines: Sequence[str], *, misses: bool, words: Words = Court.sent
+) -> Iterator[str]:
     counted: Counter[Mark] = Counter()
     for line in lines:
         name, message, wanted, unwanted = f"{line}\t".split("\t")[:4]
-        answer, sent = court.sent(name, message)
+        answer, sent = words(court, name, message)
         counted[mark := _mark(sent, wanted, unwanted)] += 1
         if misses and mark is not Mark.WHOLE:
-            yield f"{mark.name} {name}：{message}\n    → {answer.partition('确认请回复')[0]!r}"
+            yield f"{mark.name} {name}：{message}\n    → {answer.partition('确认请回复')[0]!r} {sent[:1]}"
     yield f"{title:16}{counted.total():6}" + "".join(f"{counted[one]:19}" for one in Mark)
 
 

@@ -55,6 +55,7 @@ _WRITTEN = {
     "inspection_duties": "branch_id, progress",
     "promises": "DISTINCT recipient, substr(not_before, 1, 13), state",
 }
+_FREE_WORDS = ("SELECT note FROM item_steps", "SELECT topic FROM study_entries", "SELECT topic FROM services")
 _LEFT_OPEN = re.compile("没有?(?:听懂|听明白|把握|登记|另外登记|找到|看出|发出|办)|不知道|请问|只登记了|吗？")
 _FACT = re.compile(r"第.{1,3}党支部|[\d.]+[分项个次人件月]")
 
@@ -174,6 +175,22 @@ class Court:
             sent = [one.reply.text for one in self._work.promises.under("", began) if one.key not in before]
         self._work.at = began
         return answer.text, sent
+
+    def kept(self, name: str, message: str) -> tuple[str, list[str]]:
+        """The answer, and the free words that are on record, or in his reminder, once its card has its yes."""
+        began = self._work.at
+        with self._work.savepoint(keep=False):
+            before, answer = self._free_words(), self._says(name, message)
+            if _is_a_card(answer):
+                self._says(name, YES)
+            kept = list(self._free_words() - before)
+        self._work.at = began
+        return answer.text, kept
+
+    def _free_words(self) -> Counter[str]:
+        rows = (row for query in _FREE_WORDS for row in self._work.connection.execute(sql(query)))
+        reminders = (one.reply.text for one in self._work.promises.under("own:", self._work.at))
+        return Counter([*(row[0] or "" for row in rows), *reminders])
 
     def _says(self, name: str, text: str) -> Reply:
         return self.chat.says(self._work.people.roster().named(name)[0], text)

@@ -1,6 +1,6 @@
 """Before a deed goes to its handler, its values are held against its words: a term, a week, a room, a no [decision 53]."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -18,10 +18,12 @@ from bot.language.context.swapping import swapped
 from bot.language.context.talk_of_others import as_it_was_held
 from bot.language.context.verdicts import reason, term_instead
 from bot.language.context.wavering import is_denied, only_makes_sure
+from bot.language.exactly.its_note import as_a_reason, as_it_is_kept
+from bot.language.exactly.its_topic import what_it_names, with_what_was_done
 from bot.language.exactly.whose_problem import OF_BRANCHES
-from bot.language.intents import SHOWN_FIRST, Intent
+from bot.language.intents import SAID, SHOWN_FIRST, Intent
 from bot.language.marking.marks import DAY
-from bot.language.marking.said import reading
+from bot.language.marking.said import Said, reading
 from bot.language.pruning.one_by_one import STEPS
 from bot.language.slots import places
 from bot.language.slots.rectification import more_workdays
@@ -30,6 +32,11 @@ from bot.language.text.normalise import clean
 
 _MORE_TIME = ("延期", "申请延期", "要延期", "延一下")
 """These are no measures."""
+_FREE_WORDS: Mapping[Intent, tuple[str, Callable[[Said, str], str]]] = {
+    Intent.LOG_STUDY: ("topic", what_it_names),
+    **dict.fromkeys((Intent.SUBMIT_ITEM, Intent.RETURN_ITEM), ("note", as_it_is_kept)),
+    **dict.fromkeys((Intent.EXTEND_ITEM, Intent.OBJECT_ITEM, Intent.REFUSE), ("note", as_a_reason)),
+}
 _THE_OTHER_WAY = {Intent.APPROVE: Intent.REFUSE, Intent.VERIFY_ITEM: Intent.RETURN_ITEM}
 
 
@@ -59,6 +66,7 @@ def as_it_is_meant(message: Message) -> Message:
         return replace(message, intent=Intent.QUERY_ITEMS, slots={"item": message.slots["item"]})
     if message.confirmed or message.tap is not None:
         return message
+    message = message if message.answers else _with_its_own_words(message)
     if (
         message.intent in (Intent.LEAVE, Intent.LOG_STUDY)
         and message.alone
@@ -102,6 +110,20 @@ def as_it_is_meant(message: Message) -> Message:
     }
     slots |= {"note": why} if "item" in slots and message.alone and (why := reason(said)) else {}
     return replace(message, intent=_THE_OTHER_WAY[message.intent], slots={**slots, SHOWN_FIRST: True})
+
+
+def _with_its_own_words(message: Message) -> Message:
+    """Whichever way it was read, these are the words that go on record [decision 235]. Those of a card stay."""
+    slot, tidied = _FREE_WORDS.get(message.intent, ("topic", what_it_names))
+    words, is_a_service = message.slots.get(slot, ""), message.slots.get("activity") == "volunteering"
+    if not (is_a_service or (words and message.intent in _FREE_WORDS)):
+        return message
+    if message.slots.get(SAID, message.text) != message.text:
+        return message
+    said = message.reader.marked(message.text, message.sender, message.at)
+    words = words and tidied(said, words)
+    words = with_what_was_done(said, words) if is_a_service and message.alone else words
+    return replace(message, slots=reading(message.intent, **{**message.slots, slot: words}).slots)
 
 
 def _of_its_week(message: Message) -> Message:

@@ -1,21 +1,20 @@
 """Words whose day, hour or branch leans on our last answer are heard as if they had been said in full [decision 161]."""
 
 from dataclasses import replace
-from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import problems
-from bot.affairs.study import is_study_day
 from bot.conversation import unanswered, yes_by_name
 from bot.conversation.by_themselves import noted
+from bot.conversation.days_held import days_held
 from bot.conversation.hearing import Heard, Listener, Sense
+from bot.conversation.in_its_frame import as_its_measures
 from bot.conversation.last_exchange import FRESH
 from bot.conversation.not_of_it import is_a_guess
 from bot.conversation.the_deed_alone import the_deed_alone
 from bot.conversation.waiting import waits
 from bot.conversation.while_asked import is_a_fresh_question
 from bot.domain import permissions
-from bot.domain.activity import Event, State
 from bot.domain.case import Stage
 from bot.language.cards import field_and_value
 from bot.language.cards.and_more import RUNS_ON
@@ -41,15 +40,11 @@ from bot.language.context.place_on_the_list import BY_ITS_PLACE, with_its_name
 from bot.language.context.replies import is_a_verdict_given
 from bot.language.context.subject import catchwords
 from bot.language.intents import WRITES, Intent, Reading, Understanding
-from bot.language.marking.branches import OWN
-from bot.language.marking.marks import BRANCH
-from bot.language.marking.said import Said
 from bot.language.rulebook.question import may_be_for_what_waits
 from bot.language.slots.nudging import WORDS
 from bot.language.text.normalise import clean
 from bot.store.work import Work
 
-A_MONTH, A_YEAR = 28, 360
 A_CHOICE = 4
 """Characters: 1可以."""
 NO, UNDO = "取消", "撤销"
@@ -85,6 +80,7 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
         _of_the_whole_house,
         _of_his_exemption,
         the_deed_alone,
+        as_its_measures,
     ):
         heard = way(heard, listener, work)
     return heard
@@ -375,26 +371,8 @@ def _with_its_day(heard: Heard, listener: Listener, work: Work) -> Heard:
     wants_a_file = all(one.intent is Intent.EXPORT for one in heard.sense.understanding.readings)
     if counted is None or (counted.steps == 1 and not wants_a_file):
         return heard
-    days = _days_held(said, counted.event, work)
+    days = days_held(said, counted.event, work)
     if len(days) < counted.steps:
         return heard
     words = f"{counted.before}{wording.full_day(days[-counted.steps])}{counted.behind}"
     return _as_if_said(words, heard, listener)
-
-
-def _days_held(said: Said, event: Event, work: Work) -> list[date]:
-    """A Friday counts also where nobody has logged it yet. Several branches have no other days in common."""
-    by, today, named = said.speaker, said.today, set(said.values(BRANCH))
-    branch = said.branch_name() or by.branch
-    lately = [today - timedelta(days=back) for back in range(A_MONTH, 0, -1) if event is Event.FRIDAY_STUDY]
-    is_of_one = len(named) == 1 if by.roles else named <= {OWN, by.branch}
-    may_know = branch == by.branch or permissions.may_rank(by)
-    if not (is_of_one and may_know and work.people.roster().branch(branch)):
-        return list(filter(said.calendar.is_study_friday, lately))
-    group = said.group() or (by.group if branch == by.branch else None)
-    logged = {
-        one.held_on
-        for one in work.records.find(branch, today - timedelta(days=A_YEAR), today, event=event)
-        if one.state is not State.PLANNED and (group is None or one.group in (None, group))
-    }
-    return sorted(logged | {one for one in lately if is_study_day(work, said.calendar, branch, one)})

@@ -61,12 +61,19 @@ class Arranged:
     is_an_order: bool = False
 
 
+_IS_A_ROUTINE = phrase("(?:[今以往此]后|每)(?![^，。]*(?:负责|牵头)[，。]?$).{4}")
+"""今后归档前由组织委员复核: she does not answer for the problem, and it has no day."""
+
+
 def arranged(said: Said) -> Arranged:
     """Who is named first counts: whoever is named behind him, or in the reason, takes nothing over."""
     takers: list[tuple[Person, bool]] = []
     days: list[date] = []
     measures: list[str] = []
     for clause in CLAUSE.findall(said.text):
+        if measures and _IS_A_ROUTINE.match(clause):
+            measures.append(said.plain(clause))
+            continue
         rest, day = _without_its_day(
             said, _AND_HE.sub("", clause) if _SEVERAL_TAKE_IT.search(clause) else clause
         )

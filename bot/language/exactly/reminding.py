@@ -12,7 +12,7 @@ from bot.language.phrase import phrase
 
 LONGEST, EVENING = 60, 18
 _A_PART_OF_THE_DAY = phrase("[早晨午]|上班")
-REMIND_ME = f"(?:(?:提醒|提示|招呼|[叫喊催]|通知)(?:(?:{NUMBER}|一)?[下声])?[我俺](?!们)|给[我俺]提个醒)"
+REMIND_ME = f"(?:(?:提醒|提示|招呼|[叫喊催吱]|通知)(?:(?:{NUMBER}|一)?[下声])?[我俺](?!们)|给[我俺]提个醒)"
 _HOURS = {
     "[早晨]|上班": "08:30",
     "上午": "09:00",
@@ -39,7 +39,13 @@ _ONLY_LEADS_IN = phrase("(?:^|(?<=[，。 ]))那么?就?$")
 _WHY_HE_NEEDS_IT = phrase(
     "(?:^|[，。 ])(?:(?:我|[省免]得|不然|要不)(?![^，。 ]*[别不][要能]?忘)[^，。 ]{0,10}(?:[就老总爱会易又给我]忘|记不住|记性)[^，。 ]{0,3}"
     "|我?(?:眼[睛神]|耳朵)[^，。 ]{0,3}(?:不好使?|花了|背)|我?(?:年纪|岁数)大了)(?=[，。 ]|$)"
+    "|(?:^|[，。 ]|(?=我怕|不然|[省免]得))(?:我?(?:手上)?事[儿情]?太[多杂]了?)?(?:我?怕|不然|[省免]得|我准)[^，。 ]{0,14}(?:忘[了记]*|漏了?|过头了|拖过去了)(?=[，。 ]|$)"
+    "|[，。 ](?:[莫别](?:让我|给?搞)?忘[记了]+|辛苦[你您]?了?)(?=[，。 ]|$)"
 )
+_LEANS_ON_THE_STORY = phrase(
+    "^[^，。 ]{0,4}[这那他她它]|^(?:[别不莫谢要我到]|[省免]得|[^，。 ]{1,2}(?:[，。 ]|$)(?<!补学))"
+)
+_WHEN_FIRST = phrase(f"^[，。 ]*(?:{DAY}|{PART}|{TIME})+[，。 ]")
 _ONLY_WHEN = phrase(f"(?:{DAY}|{PART}|{TIME}|[，。 ])+")
 _EVERY_WEEK = phrase("每(?:个?(?:周|星期|礼拜))([一二三四五六日天])")
 _MIDNIGHT = phrase("(?:晚上?|夜里|半夜)(?:12|十二)[点:]")
@@ -74,9 +80,18 @@ def own_reminder(said: Said) -> Slots:
     if day is None and hour is not None:
         day = said.today + timedelta(days=hour <= f"{said.at:%H:%M}")
     before, _, behind = said.text.partition(asking[0]) if asking is not None else ("", "", said.text)
-    rest = _WHY_HE_NEEDS_IT.sub("", _ONLY_LEADS_IN.sub("", before)) + _WHY_HE_NEEDS_IT.sub("", behind)
+    before = "" if behind_the_wish(said) else _WHY_HE_NEEDS_IT.sub("", _ONLY_LEADS_IN.sub("", before))
+    rest = before + _WHY_HE_NEEDS_IT.sub("", behind)
     note = "" if _ONLY_WHEN.fullmatch(rest) else note_of(said.part(rest))
     return {"date": day, "time": hour, "note": note or None}
+
+
+def behind_the_wish(said: Said) -> str:
+    """What he is to be reminded of, where that follows 提醒我 and does not lean on the story before it [decision 235]."""
+    asking = _before_another_time(said) or _ASKING.search(said.text)
+    behind = _WHY_HE_NEEDS_IT.sub("", said.text[asking.end() :]) if asking else ""
+    words = note_of(said.part(_WHEN_FIRST.sub("", behind)))
+    return "" if _ONLY_WHEN.fullmatch(behind) or _LEANS_ON_THE_STORY.search(words) else words
 
 
 def _before_another_time(said: Said) -> re.Match[str] | None:

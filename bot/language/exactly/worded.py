@@ -5,6 +5,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 
 from bot.domain.activity import Event
+from bot.language.exactly.reminding import behind_the_wish
 from bot.language.intents import Intent, Reading, Understanding, Values
 from bot.language.marking.marks import EVENT, NAME, NUMBER
 from bot.language.marking.problem_cues import ProblemCue
@@ -16,6 +17,7 @@ from bot.language.slots.fills import fill
 from bot.language.slots.free import Found, free_words, from_first_to_last, words_of
 from bot.language.slots.inspection import is_still_to_come
 from bot.language.slots.nudging import WORDS
+from bot.language.slots.telling import what_they_are_to_do
 from bot.language.slots.topics import THEMED
 from bot.language.text.secrecy import without_numbers
 from bot.language.weighed.free_words import Free, Told, is_weighed
@@ -60,13 +62,24 @@ def _worded(said: Said, readings: Readings) -> Readings:
 
 
 def _of_meetings(said: Said, meetings: Readings) -> Readings:
-    one, *others = _as_weighed(said, meetings)
+    one, *others = _with_what_they_are_to_do(said, _as_weighed(said, meetings))
     framed = {} if others else by_their_frames(said)
     if "topic" in framed:
         framed["more_topics"] = [
             each for each in one.slots.get("more_topics", ()) if each.strip("《》") not in framed["topic"]
         ]
     return (_with(one, framed), *others)
+
+
+def _with_what_they_are_to_do(said: Said, plans: Readings) -> Readings:
+    """No part of it is a topic."""
+    note = what_they_are_to_do(said.words)
+    return tuple(
+        _with(one, {"note": note, "topic": "" if (topic := one.slots.get("topic", "")) in note else topic})
+        if note and one.slots.get("notify")
+        else one
+        for one in plans
+    )
 
 
 def _as_weighed(said: Said, meetings: Readings) -> Readings:
@@ -213,6 +226,8 @@ def _note(said: Said, readings: Readings) -> Readings:
         return tuple(_with(each, {"note": told["warning"] or f"请{told['summons']}"}) for each in readings)
     if others or (one.intent is Intent.NOTIFY and (not reminds or "date" not in one.slots)):
         return readings
+    if reminds and (words := _of_a_reminder(said, one)) is not None:
+        return (_with(one, {"note": words}),)
     note = from_first_to_last(said, free_words(said, Told.REMINDER if reminds else Told.ITEM, readings))
     note = note.removeprefix("们")  # the weights may cut 让他们 in two
     note = note.removesuffix("吗") if reminds and said.words.startswith(("可以", "能")) else note
@@ -230,6 +245,16 @@ def _note(said: Said, readings: Readings) -> Readings:
     return (_with(one, {"note": _from_a_whole_word(said, one, note)}),) if note else readings
 
 
+def _of_a_reminder(said: Said, one: Reading) -> str | None:
+    """By rule where the weights take the story before the wish, or why he needs it; else None."""
+    words, weighed = behind_the_wish(said), from_first_to_last(said, free_words(said, Told.REMINDER, (one,)))
+    if not words:
+        return "" if weighed and "note" not in one.slots else None
+    begins_with_them = weighed and weighed in words[: len(weighed) + 1]
+    return None if begins_with_them else _ITS_END.split(words)[0]
+
+
+_ITS_END = phrase("[哈吧啊哦呀][，。 ]|[。？]")
 _SUMMONS = phrase(
     "催[^。]*，(?:[让叫][他她](?P<summons>[^，。]{0,8}(?:办公室|来一趟|找我|回电话)[^，。]{0,8})|(?:告知|告诉[他她]们?)(?P<warning>[^，。]{6,30}))"
 )

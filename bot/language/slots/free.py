@@ -62,7 +62,7 @@ _REST_OF_A_FAULT = phrase(
 )
 _MEETING_TALKED_OVER = phrase(f"(?:(?<=研究|讨论|商量|部署)|(?<=[究论量署]了)){EVENT}的?$")
 _REST_OF_A_TOPIC = phrase("(?:[资材]料|制度|(?<=法)院|(?<=周)年[^，。； \ue000-\uf8ff]{0,8}讲话)(?![一-鿿])")
-_HALF_A_WORD = phrase("结(?=合)|机(?=关)")
+_HALF_A_WORD = phrase("结(?=合)|机(?=关)|共(?=产)")
 _DAY_OF_A_FAULT = phrase(f"(?:{DAY}|{PERIOD})(?:份|那次|那回)?的?$")
 
 

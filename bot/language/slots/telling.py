@@ -80,6 +80,17 @@ def to_be_said(words: str) -> str:
     return "，".join(one.rstrip("啊哈呀哦") for one in _ASKED_OF_THEM.findall(words))
 
 
+_TO_THE_END = phrase(
+    f"[，。](?:请|麻烦|你|并|帮我)*通知{_THEM}(?:党员|同志们?)?(?P<words>(?:提前|事先|会前|先|务必|认真|每人|各自)(?:(?!主题|地点|另外|提醒我|谢)[^0-9。]){{4,60}})。?$"
+)
+
+
+def what_they_are_to_do(words: str) -> str:
+    """…，通知大家提前写好材料，不得请假: all of it."""
+    found = _TO_THE_END.search(words)
+    return found["words"] if found else ""
+
+
 def _is_bare(notice: Reading) -> bool:
     return notice.slots.get("what") == "event" and set(notice.slots) <= {"what", "note"}
 

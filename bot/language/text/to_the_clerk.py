@@ -65,3 +65,15 @@ def without_talk_behind(words: str) -> str:
     found = _LAST_CLAUSE.search(words) if len(words) <= LONGEST else None
     is_talk = found and found.start() >= SHORTEST and _is_only_talk(found[0])
     return without_talk_behind(words[: found.start()]) if found and is_talk else words
+
+
+_CLOSES_A_REPORT = phrase(
+    f"(?:(?=.*(?:[请你您帮]|麻烦|一下|上)){_ORDERS}|{_THAT_IS_ALL}|大概就这些|好|没了|谢谢?|辛苦[你您]?|提交|直接提交|先?这么报|不行再改|要得不|你?看?行不行|听清楚了没有?){_END}？?$"
+    "|.{0,3}[你您](?!们)|.{0,4}(?:告诉我|跟我说一声|给我[记录])|对了|就酱|省得|措辞|语气|希望|不当之处|这个?就?[当算是写].{0,8}(?:措施|计划)"
+    "|(?:麻烦|请)(?:帮我)?(?:报给|转告|核验|验收|审核|提交|[督检]查组?的?同志)|我(?:先|去|要去)[^，。看查核]{1,4}了$|今天就.{1,2}到这"
+)
+
+
+def closes_a_report(clause: str) -> bool:
+    """Behind what was done about a problem, or is to be: it is said to us, and so is whatever follows."""
+    return _CLOSES_A_REPORT.match(clause) is not None

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from itertools import pairwise
 
-from bot.language.intents import Reading
+from bot.language.intents import Intent, Reading
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.weighed.weighing import lettered, shipped
@@ -21,6 +21,7 @@ _NEVER_HERE = phrase(
     "·|(?<=·)|(?<=(..))不\\1|(?<=内容|主题|题目|议题|地点)就?是|(?<=请假)(?:日期|时间|事由|原因|情况|人数|名单|记录)"
 )
 """Within a date; within 通过不通过; between a label and its 是; within 请假日期."""
+_WITHIN = phrase("(?<=(..))，(?=(..))")
 _WINDOWS = ((1, 0), (2, 0), (3, 0), (0, 1), (0, 2), (0, 3), (1, 1), (2, 1), (1, 2))
 """So many characters before and behind a place are looked at together."""
 
@@ -63,9 +64,13 @@ def noticed(around: str) -> list[str]:
 
 
 def as_dictated(one: Reading, source: str) -> Reading:
-    """A topic, a place or a fault goes on record without the commas that nobody said."""
+    """A topic, a place or a fault goes on record without the commas that nobody said; so do measures that have his own."""
     bare = {
         slot: one.slots[slot].replace("，", "") for slot in ("topic", "place", "text") if slot in one.slots
     }
     said = {slot: words for slot, words in bare.items() if words != one.slots[slot] and words in source}
+    if one.intent is Intent.PLAN_ITEM and "note" in one.slots and "，" in source:
+        said["note"] = _WITHIN.sub(
+            lambda comma: "，" * ("".join(comma.groups()) not in source), one.slots["note"]
+        )
     return Reading(one.intent, {**one.slots, **said}) if said else one

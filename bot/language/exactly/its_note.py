@@ -1,0 +1,65 @@
+"""What was done about a problem, or why it goes back: in whole clauses, without the talk around them [decision 235]."""
+
+import re
+from itertools import takewhile
+
+from bot.language.marking.items import as_items
+from bot.language.marking.marks import BRANCH, DAY, ITEM, NAME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.text.to_the_clerk import closes_a_report
+
+A_FEW = 3
+"""So many characters at the beginning of a clause the weights may have missed."""
+_BETWEEN = phrase("[，。；！？]")
+_OF_THE_PAPERS = phrase(
+    "[签补缺漏换贴改交传附表簿页章]|记录|照片|笔记|材料|台账|内容|更新|公开栏|制度|原件|复印|日期|[没未无]|不[符对全清够一]|[0-9]"
+)
+_HANDS_IT_IN = phrase("提?交(?:吧|了啊|一下|验收|$)|没了|改")
+_ONLY_THE_STEP = phrase(
+    f"(?:[把请再先给就吧了啊哈]|麻烦|帮我|{ITEM}|问题|那[条个]|已经?|现在|整?改[完好]毕?|提交|验收|退回?|打回|一下|重改)+|简单说|长话短说"
+)
+_IS_NO_PART_OF_IT = phrase("[号条项部写“：是我把已都的了]|退|打回|改[完好]|完成")
+
+
+def as_it_is_kept(said: Said, note: str) -> str:
+    """As it is where nothing would be left."""
+    said = as_items(said.aside())
+    clauses = [one for one in _BETWEEN.split(_from_its_clause(said.words, note)) if one]
+    named = re.search(ITEM, said.text)
+    before = _BETWEEN.split(said.marks.plain(said.text[: named.start()]))[:-1] if named else []
+    steps = {said.marks.plain(one) for one in _BETWEEN.split(said.text) if _ONLY_THE_STEP.fullmatch(one)}
+    told = [one for one in clauses if one not in steps and (one not in before or _OF_THE_PAPERS.search(one))]
+    kept = list(takewhile(lambda one: not closes_a_report(one), told))
+    kept += [one for one in told[len(kept) :] if _OF_THE_PAPERS.search(_HANDS_IT_IN.sub("", one))]
+    if not kept or not any(one not in before for one in told):
+        return note
+    return _from_its_clause(said.words, note) if kept == clauses else "，".join(kept)
+
+
+_OF_THE_REQUEST = phrase(
+    "申请|请求|延期|延|异议|申诉|驳回|同意|答应|赞成|不予|[不没]?[批行给]|剩下|关于|一[项条个份]|[两俩三][个条项份]|[这那][个条项份回]?"
+    "|[我们都也就的啊吧除提个想把：， 、]"
+)
+_CALLS_IT_THE_REASON = phrase("(?:理由|原因)就?[是写为](?!一样|什么)[：]?(?P<words>.{3,})")
+_REST_OF_A_WORD = phrase("^录(?:那[个条]|：)?")
+
+
+def as_a_reason(said: Said, note: str) -> str:
+    """For more time, for an objection, or against either. Empty where the words only say which, and what is done."""
+    if called := _CALLS_IT_THE_REASON.search(note):
+        return called["words"]
+    if f"记{note[:A_FEW]}" in said.words:
+        note = _REST_OF_A_WORD.sub("", note)
+    named = [said.marks.plain(one) for one in re.findall(f"{NAME}|{BRANCH}|{ITEM}|{DAY}", said.text)]
+    which = re.compile("|".join(map(re.escape, sorted(named, key=len, reverse=True))))
+    clauses = note.split("，")
+    return "，".join(one for one in clauses if _OF_THE_REQUEST.sub("", which.sub("", one)))
+
+
+def _from_its_clause(words: str, note: str) -> str:
+    """志的笔记已补交 has begun within a word."""
+    head = _BETWEEN.split(words.partition(note[:A_FEW])[0])[-1] if note[:A_FEW] in words else ""
+    return (
+        head + note if len(head) <= A_FEW and not _IS_NO_PART_OF_IT.search(head) and " " not in head else note
+    )

@@ -1,0 +1,51 @@
+"""都是, 给他, 那天风是真大: what names nothing is no topic of a study or a service; and 巡逻 is one [decision 235]."""
+
+import re
+
+from bot.language.marking.marks import ANY_MARK
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+A_WORD, A_PLACE = 2, 6
+_SMALL_WORDS = phrase(
+    "(?<!求)是|[的了着过在有就都也还又再不没去来回给把被跟和一起每次点刚后可以忘记报补埋倒上下个半]|志愿|义务"
+)
+_IS_A_SENTENCE = phrase("(?<!自)[我你他她俺咱]|^[是被]|(?<!求)是(?:$|[真很])|太多|非要|叫去")
+_IS_CALLED_SO = "[《“]{0}|(?:主题|题目|内容)[是为：改成]+{0}"
+_IS_DONE = (
+    "巡逻|讲解|引导|劝导|疏导|导诉|扫雪|铲雪|除雪|清扫|打扫|清理|保洁|捡垃圾|垃圾分类|分拣|搬运?|发放?(?=.{0,3}(?:传单|资料|宣传册))|宣传|宣讲|普法|咨询|调解"
+    "|慰问|看望|陪护?(?=.{0,2}老人)|辅导|支教|献血|植树|种树|值守|执勤|站岗|维持秩序|送餐|包饺子|写春联|理发|义诊|义卖|走访|整理|帮扶|接待|填表"
+)
+_OF_ITS_PHRASE = "(?:(?![我你他她们了着过是在到去来给跟和与同做当干搞就都也还又再个算记帮替共])[一-鿿])"
+_PARTS_IT = phrase(f"{ANY_MARK.pattern}|志愿(?:者|服务|活动)?|义务|参加|帮忙|小时|半天")
+_IS_A_PLACE = phrase("[区院村校站场馆厅口心园]$")
+_WHAT_WAS_DONE = phrase(f"{_OF_ITS_PHRASE}{{0,6}}?(?P<deed>{_IS_DONE}){_OF_ITS_PHRASE}{{0,6}}")
+_OF_ANOTHER_TIME = phrase("[没不别]|本来|原[本要定]|下次|打算")
+
+
+def what_it_names(said: Said, topic: str) -> str:
+    """No words are better than wrong ones. What he has called its topic stays."""
+    if re.search(_IS_CALLED_SO.format(re.escape(topic[:A_WORD])), said.words):
+        return topic
+    return "、".join(one for one in topic.split("、") if _names_something(said, one))
+
+
+def _names_something(said: Said, words: str) -> bool:
+    is_a_title = f"《{words}" in said.words or "《" in words
+    return is_a_title or (len(_SMALL_WORDS.sub("", words)) >= A_WORD and not _IS_A_SENTENCE.search(words))
+
+
+def with_what_was_done(said: Said, topic: str) -> str:
+    """Of the one service in a message, where its topic tells at most where it was."""
+    if _WHAT_WAS_DONE.search(topic) or re.search(_IS_CALLED_SO.format(""), said.words):
+        return topic
+    clauses = (one for one in re.split("[，。；？！ ]", said.text) if not _OF_ANOTHER_TIME.search(one))
+    told = [found[0] for one in clauses for found in _WHAT_WAS_DONE.finditer(_PARTS_IT.sub("，", one))]
+    if len(told) != 1:
+        return topic
+    done = told[0].strip("的")
+    if not _names_something(said, done) or (len(topic) > A_PLACE and topic not in done):
+        return topic
+    if topic in done:
+        return done
+    return topic + done if _IS_A_PLACE.search(topic) else f"{topic}、{done}"
