@@ -26,6 +26,7 @@ from bot.language.exactly.his_branches import only_inspects
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.score_cues import ScoreCue
 from bot.store.work import Work
 
@@ -78,7 +79,8 @@ def _was_there(message: Message, work: Work) -> str:
     """那今天的不用补了吧"""
     first, last = period_of(message) or (date.min, date.max)
     marks = work.records.attended(message.sender.account, first, last) if first == last else []
-    if not marks or any(mark.presence in AWAY for _, mark in marks):
+    is_of_others = message.says(DeedCue.OF_THOSE_AWAY)
+    if not marks or is_of_others or any(mark.presence in AWAY for _, mark in marks):
         return ""
     return "不用补。" + "".join(
         f"{wording.what_and_when(one)}：{wording.PRESENCE_NAMES[mark.presence]}。" for one, mark in marks

@@ -8,7 +8,7 @@ from bot.conversation.completing import JUST
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import event_of
 from bot.domain import permissions
-from bot.domain.activity import EVENT_NAMES, Event
+from bot.domain.activity import EVENT_NAMES, THERE, Event
 from bot.domain.case import OBJECTION_WORKING_DAYS
 from bot.domain.measures.attendance_rate import AttendanceRate
 from bot.domain.measures.friday_study import FridayStudy
@@ -78,8 +78,12 @@ def leave_on_paper(message: Message, work: Work) -> Reply:
 
 @routes.on(Intent.QUERY_RULE, title="怎么签到", reads=True, about="signing_in")
 def signing_in(message: Message, work: Work) -> Reply:
-    del work
     if not message.sender.offices_on(message.today):
+        today = work.records.attended(message.sender.account, message.today, message.today)
+        if signed := [one for one, mark in today if mark.presence in THERE and not message.address.chat]:
+            return Reply(
+                f"{wording.what_and_when(signed[-1])}您已记到会。一场只记一次，不用再签，也不用签退。"
+            )
         return Reply("到了会场，跟我说一声“签到”就行。忘了的事后也能说，如“上周五的学习我参加了”。")
     return Reply(
         "不用发起。到了的同志各自跟我说“签到”；没带手机的您代签，如“李娜到了，给她签上”。\n"

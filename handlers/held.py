@@ -84,6 +84,8 @@ def _held(message: Message, work: Work) -> Reply:
     whose = wording.group_name(group) if group else branch
     if announced:
         return Reply(_only_announced(message, announced))
+    if not found and last >= today and (ahead := _still_to_come(message, work, branch, first, last)):
+        return Reply("\n".join([f"{whose}{when}的安排：", *map(wording.line_of, ahead)]))
     if not found:
         before = _the_one_before(message, work, branch, first)
         return Reply(f"{whose}{when}没有{EVENT_NAMES[event] if event else '会议和学习'}的登记。{before}")
@@ -100,6 +102,13 @@ def _held(message: Message, work: Work) -> Reply:
     latest = "最近的：" if len(meetings) > most else ""
     head = f"{whose}{when}已登记{counted}。{_lacking(message, work, first, last)}"
     return Reply("\n".join([head + latest, *_lines(message, meetings[-most:])]))
+
+
+def _still_to_come(message: Message, work: Work, branch: str, first: date, last: date) -> list[Activity]:
+    planned = work.records.find(branch, max(first, message.today), last, event=event_of(message))
+    return [
+        one for one in planned if one.state is State.PLANNED and _of_the_group(message, one.event, one.group)
+    ]
 
 
 def _the_one_before(message: Message, work: Work, branch: str, first: date) -> str:

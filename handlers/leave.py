@@ -136,8 +136,10 @@ def refuse(message: Message, work: Work) -> Reply | Proposal | Question:
         return meant
     if _is_guessed(message, work, meant):
         return _to_decide(message, meant, "不同意请假", undone)
-    done = [leave.refuse(work, message.sender, one, message.at) for one in meant]
+    reason = message.particulars.reason_for_him if message.alone and len(meant) == 1 else ""
+    done = [leave.refuse(work, message.sender, one, message.at, reason) for one in meant]
     why = "理由没有转告，要说的请直接告诉本人。" if message.particulars.gives_a_reason else ""
+    why = f"理由一并转告了：{reason}。" if reason else why
     why += "".join(
         f"{wording.what_and_when(session)}登记的仍是{one.person.name}请假；要改成缺席，请登记的同志更正。"
         for one in done

@@ -49,6 +49,9 @@ def own_leave(message: Message, work: Work) -> Reply:
         mine = _asked_for(message, work, first, last)
         if not mine and work.records.attended(message.sender.account, day, day):
             return Reply(_as_logged(message, work, day), aside=_in_private())
+    if not mine and asked is not None and last < message.today and message.says(DeedCue.THAT_HE_ASKED_FOR):
+        asked, first, last = None, message.today - LATELY, message.today + AHEAD  # 我上周请的假, likewise
+        mine = _asked_for(message, work, first, last)
     if not mine and asked is not None and first == last > message.today and message.says(Cue.BARE_WEEKDAY):
         mine = _asked_for(message, work, first - A_WEEK, last - A_WEEK)  # 周五那个假批了没, asked on a Monday
     if not mine and asked is not None and first == last != as_one_that_has_been(message, first):

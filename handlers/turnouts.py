@@ -15,7 +15,7 @@ from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import event_of, period_of
 from bot.domain.activity import THERE
 from bot.domain.measures.outcome import rounded
-from bot.domain.people import Person
+from bot.domain.people import Person, Role
 from bot.language.intents import Intent, Reading
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -52,6 +52,8 @@ def _of_a_branch(message: Message, work: Work, branch: str) -> Reply:
         return Reply(
             "每个人的到会情况按支部查，请说是哪个支部。全院的可以问“全院到会率多少”“哪些支部周五学习还没登记”。"
         )
+    if message.sender.roles == {Role.INSPECTOR} and branch != message.sender.branch:  # figures, and no names
+        return together(message, [Reading(Intent.QUERY_MISSING, {**message.slots, "what": "held"})], work)
     group = message.slots.get("group")
     whose = f"{branch}{wording.group_name(group) if group else ''}"
 

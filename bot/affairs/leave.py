@@ -164,8 +164,8 @@ def approve(work: Work, house: House, by: Person, leave: Leave, at: datetime) ->
     return request
 
 
-def refuse(work: Work, by: Person, leave: Leave, at: datetime) -> Request:
-    """Turn down a leave that waits; the member is told whom to talk to.
+def refuse(work: Work, by: Person, leave: Leave, at: datetime, why: str = "") -> Request:
+    """Turn down a leave that waits; the member is told whom to talk to, and `why`, which is not kept with the leave.
 
     Raises:
         NotFound: it does not wait for this person's word.
@@ -173,7 +173,7 @@ def refuse(work: Work, by: Person, leave: Leave, at: datetime) -> Request:
     request = _request(work, by, leave, at.date())
     work.studies.decide_leave(leave.id, "refused")
     leave_requests.no_longer(work, request.person, at)
-    answer = Reply(_refused(request.person, leave, by))
+    answer = Reply(_refused(request.person, leave, by) + (why and f"理由：{why}。"))
     answer_request(work, request, "refused", answer)
     return request
 

@@ -12,6 +12,7 @@ from bot.domain.minutes import Away
 from bot.domain.people import Person
 from bot.language.intents import Intent, Slots
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.store.work import Work
 
 EXCUSED = "excused"
@@ -37,6 +38,7 @@ def with_known_leave(
         return slots, []
     asked: dict[str, Leave] = {}
     silent = silent or _just_those_lacking(message, work, branch, event, on)
+    silent = silent or _those_on_leave_too(message, work, branch, event, on)
     came = signed_in(message, work, branch, event, on) if silent else ()
     for name in (*absent, *(one for one in silent if one not in came)):
         person = message.roster.member_named(branch, name, on) if name not in shown else None
@@ -84,6 +86,14 @@ def _just_those_lacking(message: Message, work: Work, branch: str, event: Event,
         if one.name not in came and not message.particulars.names(one.name)
     ]
     return such if slots.get("due", len(due)) == len(due) == slots["present"] + len(such) else []
+
+
+def _those_on_leave_too(message: Message, work: Work, branch: str, event: Event, on: date) -> list[str]:
+    """除了刘洋，还有请假的两位，其余都到了"""
+    if message.intent is not Intent.LOG_MEETING or not message.says(DeedCue.AND_THOSE_ON_LEAVE):
+        return []
+    due = due_people(message.roster, event, branch, on, message.slots.get("group"))
+    return [one.name for one in due if not message.particulars.names(one.name)]
 
 
 def _so_many_by_name(

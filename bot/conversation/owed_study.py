@@ -63,9 +63,9 @@ def days_to_come(message: Message, work: Work) -> list[date]:
     logged = {one.held_on for one, _ in work.records.attended(message.sender.account, today - AHEAD, today)}
     on_leave = (
         on
-        for one in leave.standing(work, message.sender, today - AHEAD, today + AHEAD)
+        for one in leave.standing(work, message.sender, today - AHEAD, today + LATELY)
         if one.event in (None, Event.FRIDAY_STUDY)
-        for on in days(max(one.start, today - AHEAD), min(one.end, today + AHEAD))
+        for on in days(max(one.start, today - AHEAD), min(one.end, max(one.start, today) + AHEAD))
         if not message.sender.is_exempt(on)
         if on >= today or (on not in logged and study.make_up_by(house, on) >= today)
     )

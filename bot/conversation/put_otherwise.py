@@ -62,7 +62,12 @@ def put_otherwise(
     if not said.says(Cue.PUTS_RIGHT) and not said.says(Cue.ONE_MORE_OF_THEM):
         return None
     own = _named(message, said, work) or work.own.last(message.sender.account, message.at - JUST)
-    if own is not None and (instead := _made_up_by_another(message, said, own)) is not None:
+    is_of_a_roll = any(not {"leave", "absent"}.isdisjoint(one.slots) for one in understanding.readings)
+    if (
+        own is not None
+        and not is_of_a_roll
+        and (instead := _made_up_by_another(message, said, own)) is not None
+    ):
         return Understanding((shown_in_its_place(instead, own),))
     before = as_told(own, work) if own is not None and (own.talk is None or said.first(NAME)) else None
     if (

@@ -190,7 +190,10 @@ def _branches(message: Message, said: Said) -> list[naming.Naming]:
 def _of_branch(message: Message, words: str, branch: str) -> str:
     """扣哪了: of who looks after other branches, the one that he asked about."""
     lacks = (
-        branch and message.sender.roles and standing_apart.lacks_its_branch(_closely(message, words), words)
+        branch
+        and message.sender.roles
+        and not anew.is_of_many_branches(words)
+        and standing_apart.lacks_its_branch(_closely(message, words), words)
     )
     return standing_apart.of_branch(words, branch) if lacks else words
 

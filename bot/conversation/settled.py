@@ -30,6 +30,7 @@ from bot.language.cards.plain_yes import has_second_thoughts, only_acknowledges
 from bot.language.choice.offering import none_of_these
 from bot.language.intents import SAID, Intent, Reading, Settled, Settles, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.text.courtesy import without_courtesy
 from bot.language.text.normalise import clean
 from bot.language.weighed.talk import is_polite
@@ -176,6 +177,8 @@ def _as_it_stands(message: Message, pending: Pending, work: Work) -> Reply:
     if question := how_it_should_be(clean(message.text)):
         return Reply(waiting.asks_how(pending, question))
     lead = waiting.AS_IT_READS if message.says(Cue.ASKS_HOW_IT_IS_DOWN) else waiting.unchanged(pending)
+    if message.says(DeedCue.ITS_CONTENT) and pending.readings[0]["intent"] == Intent.LOG_TALK:
+        lead += "谈心谈话只记对象和时间，不记内容。"
     return _once_more(message, pending, lead, work) or Reply(waiting.not_understood(pending))
 
 

@@ -21,6 +21,7 @@ from bot.language.context.referring import of_this_day
 from bot.language.intents import Choice, Intent, Reading, Slots, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.said import Said
 from bot.language.marking.turns import CLAUSE
 from bot.language.slots.reports import read_report, what_lacks
@@ -39,6 +40,8 @@ def of_today(message: Message, understanding: Understanding, work: Work) -> Unde
         return _of_that_day(message, reading, on, work) or understanding
     due = reading.slots.get("due")
     held = to_report(work, message.house, message.sender, message.at, due if isinstance(due, int) else None)
+    lectures = [one for one in held if one.event is Event.PARTY_LECTURE]
+    held = lectures if lectures and message.says(DeedCue.LECTURE_IS_OVER) else held
     of_all = message.says(Cue.ALL_MEETINGS) or (len(held) == 2 and message.says(Cue.BOTH_MEETINGS))
     if len(held) == 1 or (held and of_all):
         each = tuple(Reading(reading.intent, {**reading.slots, **slots_of(one)}) for one in held)

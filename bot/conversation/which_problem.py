@@ -90,6 +90,10 @@ def meant(message: Message, work: Work, fits: Fits, none: str) -> Meant | Questi
     candidates = [case for case in seen if fits(case)]
     if named is not None and (candidates or not branches):
         return _by_words(message, work, str(named["text"]), seen, fits)
+    if not candidates and message.intent is Intent.VERIFY_ITEM:
+        shown = [*work.cases.shown(str(message.address), message.at - FRESH)]
+        if just := [case for case in seen if [case.item.number] == shown]:
+            return Meant(just[0], certain=True)  # its handler says why it cannot be closed
     if not candidates:
         raise NoSuchItem(f"{wording.listed(branches)}{none}")
     likely = pointed_at(message, work, candidates) or likest(message.said, candidates)

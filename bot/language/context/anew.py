@@ -138,6 +138,13 @@ _POINTS_BACK, IN_PASSING = phrase("[这那]"), 10
 _ASKS_OF_IT = phrase("[谁几哪啥吗没]|多少|什么|怎么样|咋样|情况")
 
 
+_OF_MANY = phrase("[0-9十几]+个支部|各支部")
+
+
+def is_of_many_branches(words: str) -> bool:
+    return _OF_MANY.search(words) is not None
+
+
 def may_stay_with_a_branch(said: Said, alone: Understanding) -> bool:
     """A question about what a branch has and does, that names none, and nobody."""
     is_a_deed = alone.asked is None and any(one.intent in WRITES for one in alone.readings)

@@ -288,6 +288,10 @@ class Particulars:
     # ------------------------------------------------------------------ leave
 
     @property
+    def reason_for_him(self) -> str:
+        return deciding.reason_for_him(self._words)
+
+    @property
     def gives_a_reason(self) -> bool:
         return deciding.gives_a_reason(self._words)
 

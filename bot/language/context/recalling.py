@@ -46,6 +46,11 @@ def misses_a_reminder(words: str) -> bool:
     return _NEVER_RANG.search(words) is not None
 
 
+def has_forgotten_his_yes(words: str) -> bool:
+    """好像忘点确认了，发出去没"""
+    return "确认" in words and bool(_FORGOTTEN.search(words) and _WHETHER_DONE.search(words))
+
+
 def asks_after_the_notice(words: str) -> bool:
     return _NOTICE_OUT.fullmatch(words) is not None
 
@@ -81,7 +86,7 @@ def calls_back(said: Said, alone: Understanding, card: Sequence[Reading], title:
         alone.asked is None and alone.readings[0].intent in WRITES and re.search(f"{DAY}|{TIME}", said.text)
     )
     if (
-        (anew and not _THAT_ONE.search(said.words))
+        (anew and not _THAT_ONE.search(said.words) and not has_forgotten_his_yes(said.words))
         or _NOT_WANTED.search(said.words)
         or any(one not in on_it for one in named)
     ):

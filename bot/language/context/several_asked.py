@@ -54,6 +54,8 @@ def questions(said: Said, typed: str) -> list[str]:
     names_one = len(said.known()) > bool(THE_SECRETARY.search(typed)) or said.first(ITEM)
     if mood.forwarded(typed) or names_one or _A_CERTAIN_BRANCH.search(typed):
         return []  # whom one of them is of, the others may be of too
+    if _HIS_POINTS_AND_STARS.match(typed):
+        return []  # he would take the branch's veto for his
     parts = [part for clause in _PAUSE.split(typed) for part in _parts(_LEADS_IN.sub("", clause))]
     named = [one for one in parts if A_SUBJECT.search(one.words)]
     beside = [one.words for one in parts if one not in named and not says_nothing(one.words)]
@@ -74,6 +76,7 @@ def questions(said: Said, typed: str) -> list[str]:
     return list(dict.fromkeys(asked)) if all(asked) and len(set(asked)) > 1 else []
 
 
+_HIS_POINTS_AND_STARS = phrase("我(?:现在|目前|今年|[是有得了])*(?:多少|几)分.{0,5}几颗?星.{0,3}$")
 _OF_HIMSELF, _WHO_WAS_AWAY = phrase("我(?!们)"), phrase(".*谁(?:没[来到去]|请假|缺)")
 _HOW_MANY_SERVICES, _WHETHER_MADE_UP = (
     phrase("志愿服务.{0,3}几[回次个小].*"),

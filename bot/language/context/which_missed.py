@@ -14,7 +14,7 @@ LONGEST = 50
 _DONE = phrase(
     "补(?:[学课]?完|[学课]?[了的]|[上掉好齐]|学已)|[看学][完]了|都看了|还清|完成[^，。]*补学|登记上"
 )
-_NOT_DONE = phrase("[没未]|一半|来不及|还[剩差欠]|^除了|不[是了]")
+_NOT_DONE = phrase("[没未]|一半|来不及|还[剩差欠]|^除了|不[是了补学]|再说")
 _OTHER_MATTERS = phrase("[吗么呢？]|撤|整改|问题|签|党费|[明后]天|下周|打算|告诉你|要补|怎么|咋")
 _CLAUSE = phrase("除了.+?(?=都|其[他余]|，)|[^，。； ]+")
 _ALL = phrase("都|全部?|[两三俩仨23][次个回]")
@@ -54,7 +54,8 @@ def made_up(said: Said, missed: Sequence[date]) -> list[date] | None:
         else:
             done |= named
             of_all = of_all or (not named and _ALL.search(clause.words) is not None)
-    tells_when = said.first(DAY) is not None and not said.has(_OF_THAT_DAY)
+    tells_when = any(one.first(DAY) is not None and not _NOT_DONE.search(one.words) for one in clauses)
+    tells_when = tells_when and not said.has(_OF_THAT_DAY)
     if not done and (of_all or (len(missed) == 1 and tells_when)):
         done = set(missed)
     return sorted(done - left) or None

@@ -219,6 +219,8 @@ def _may_be_meant(gist: str, said: Said) -> bool:
         return False
     if gist == "logged_late" and _LOGS_IT_LATE.match(said.words):
         return False
+    if gist == "own_dues" and speaker.roles and said.branch_name(default=False) not in (None, speaker.branch):
+        return False
     if gist == "all_calendars" and said.names_own_branch():
         return False
     if gist == "overview" and said.marks.has(MarkKind.ITEM):

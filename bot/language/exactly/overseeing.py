@@ -23,7 +23,8 @@ _OWED = phrase("没开|没上|未开|缺|欠|没(?:交|开|补|登)?齐|补上|�
 _OF_PROBLEMS = phrase("逾期|超期|整改|延期|销号|宽限")
 _OF_PEOPLE = frozenset({"hours", "make_up", "talk", "volunteering", "pledge", "training", "dues"})
 _LEADING = frozenset({Office.SECRETARY, Office.DEPUTY_SECRETARY})
-_WHY_ITS_PLACE = phrase("(?:怎么|咋|为[啥什何]|凭)[^，。？]{0,4}(?:排|分|星)")
+_WHY_ITS_PLACE = phrase("(?:怎么|咋|为[啥什何]|凭)[^，。？]{0,4}(?:排|分|星|扣)")
+_ITS_POINTS = phrase("(?:几|多少)分")
 _TURNOUT = phrase("出勤|考勤|到会率|到会情况")
 _WHICH_BRANCHES = phrase("(?:哪些|哪几个|几个|多少个?)党?支部")
 _OURS = phrase("我们|咱|本支部|组里")
@@ -153,6 +154,7 @@ def of_those_he_oversees(said: Said, understanding: Understanding) -> Understand
         and _TURNOUT.search(words)
         and first.intent not in WRITES - {Intent.NOTIFY}
         and first.slots.get("document") != "attendance"
+        and not (first.intent is Intent.QUERY_STANDING and _ITS_POINTS.search(words))
     ):
         if _WHY_ITS_PLACE.search(words):
             return Understanding((reading(Intent.QUERY_STANDING, branch=branches[0], detail="why"),))

@@ -71,7 +71,7 @@ _DECISIONS = (
 
 
 def _decision(words: str) -> str:
-    if not _QUORUM.search(words) or _WHO_MAY_VOTE.search(words):
+    if not _QUORUM.search(words) or _WHO_MAY_VOTE.search(words) or "优秀" in words:
         return ""
     return next((code for code, named in _DECISIONS if named.search(words)), "")
 

@@ -13,6 +13,7 @@ from bot.language.marking.marks import DAY, ITEM, NAME, NUMBER
 from bot.language.marking.mood import Mood, mood
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
+from bot.language.text.secrecy import without_numbers
 
 _MAY_DECIDE = phrase("批|准|同意|可以|不得?行|不得|不能请|驳回|没问题")
 _NO = phrase(
@@ -31,6 +32,15 @@ WAS_TOLD_THEN = phrase(f"{DAY}[^，。假]{{0,4}}(?:[跟和给找问]我|[讲说
 def may_decide(text: str) -> bool:
     """A first look, before its words are marked."""
     return _MAY_DECIDE.search(text) is not None
+
+
+_REASON_FOR_HIM = phrase("(?<![他她的假])(?:理由|原因)(?:是|为|：)[，： ]?(?P<words>[^。]{3,60})。?$")
+
+
+def reason_for_him(text: str) -> str:
+    """Of a no: only what he calls its reason is meant for who has asked."""
+    found = _REASON_FOR_HIM.search(text)
+    return without_numbers(found["words"]) if found else ""
 
 
 def gives_a_reason(text: str) -> bool:

@@ -38,7 +38,7 @@ OF_SESSIONS = frozenset({"leave", "make_up"})
 _BRANCHES = phrase(
     "(?:哪|几)(?:些|几|个|家)?(?:个|家)?支部|哪几家|各(?:个)?支部|(?:没|未|剩|差|逾期)[^，。？]{0,10}(?<![我本咱们])支部(?!的|谁|还|都|里|大会|党员大会|委员会)"
 )
-_BUT_THOSE_ON_LEAVE = phrase("(?<=，)请[了过]?假的(?:人|同志)?就?(?:不用?算|别算|除外)")
+_BUT_THOSE_ON_LEAVE = phrase("(?<=[，。？ ])请[了过]?假的(?:人|同志)?就?(?:不用?算|别算|除外)")
 
 
 def duty_named(words: str) -> str | None:

@@ -55,7 +55,7 @@ _EVERYTHING = phrase("(?:所有|全部|各种|什么)的?[^，。？]{0,4}记录
 
 
 def _wants_all(words: str) -> bool:
-    named = {one[0] for one in re.findall("学时|[考出]勤|请假|补[学课]", words)}
+    named = {one[0] for one in re.findall("学时|[考出]勤|签到|请假|补[学课]|自学|志愿", words)}
     return (
         len(named) > 2 or ({"出", "请"} <= named and "几次" in words) or _EVERYTHING.search(words) is not None
     )

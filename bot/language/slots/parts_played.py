@@ -177,3 +177,14 @@ def _assign_away(run: _Run, near: str, next_clause: str, said: Said, found: Part
 
 
 _REST_FIRST = phrase("(?:其他|其余|别的|剩下|外(?![出地勤派调省]))")
+
+
+_PLAYS_A_PART = phrase(
+    f"(?:(?P<chair>主持)|(?P<recorder>做?记录))的?(?=$|[，。； 我]|{NAME}(?:做?记录|主持))"
+)
+
+
+def part_behind(text: str, name_at: int) -> str | None:
+    """书记主持: who does that was there, whatever the weights make of it."""
+    found = _PLAYS_A_PART.match(text, name_at + 1)
+    return found and found.lastgroup

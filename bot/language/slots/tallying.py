@@ -16,7 +16,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.attendance import WhoCame, attendance, only_named_came, who_came
 from bot.language.slots.by_rules import by_rules, reason_by_rules
-from bot.language.slots.parts_played import PartsPlayed
+from bot.language.slots.parts_played import PartsPlayed, part_behind
 from bot.language.weighed.weighing import Noticed, pieces, shipped, shown
 
 NOTHING = "-"
@@ -210,7 +210,8 @@ def explained(whole: Tally) -> bool:
 def _parts_played(whole: Tally, names: dict[int, str]) -> PartsPlayed:
     found = PartsPlayed()
     away: dict[str, tuple[Person, list[int]]] = {}
-    for place, part in names.items():
+    for place, weighed in names.items():
+        part = (weighed == AWAY and part_behind(whole.said.text, place)) or weighed
         if part == NOTHING:
             continue
         person = whole.said.who(whole.said.text[place])
