@@ -50,7 +50,9 @@ def never_confirmed(message: Message, pending: Pending | None, work: Work) -> Re
         has_one = any(WORDS in one.slots for one in waiting.waits(pending).readings)
         return Reply(waiting.keeps_waiting(pending)) if has_one else None
     if pending is None and recalling.has_forgotten_his_yes(words) and not set_aside.cards(message, work):
-        return Reply("没有确认的，不会登记，也不会发出。那张卡片已经过期，还要的话，请把这件事再说一遍。")
+        return Reply(
+            "现在没有等您确认的卡片。当时确认过的已经办了；没有确认的不会登记，也不会发出，还要的话请再说一遍。"
+        )
     cards = (
         [*filter(None, [pending]), *set_aside.cards(message, work)]
         if recalling.misses_a_reminder(words)
