@@ -5,10 +5,11 @@ from contextlib import closing
 
 from sqlalchemy import make_url
 
+from benchmarks.cluster import Cluster
 from bot.chat import Address, Incoming, TemporaryTrouble
 from bot.store import Store
 from tests import make
-from tests.conftest import Cluster, StandingClock
+from tests.conftest import StandingClock
 from tests.house.test_dispatch import everything_fits, warmed
 
 MEMBERS, CUTS = 60, 12

@@ -9,6 +9,7 @@ from contextlib import closing, contextmanager
 import pytest
 from sqlalchemy import make_url
 
+from benchmarks.cluster import Cluster
 from bot.affairs.house import House
 from bot.chat import Address, Incoming, Reply, Tap, TemporaryTrouble
 from bot.conversation.dispatch import Dispatcher
@@ -22,7 +23,7 @@ from bot.store.facts import facts
 from bot.store.work import Work
 from handlers import all_routes
 from tests import make
-from tests.conftest import Cluster, StandingClock
+from tests.conftest import StandingClock
 
 TO = Address("wecom", "m5")
 PATIENCE = 0.2

@@ -15,6 +15,7 @@ import pytest
 from aiohttp.test_utils import TestServer
 from psycopg import OperationalError
 
+from benchmarks.cluster import Cluster
 from bot.__main__ import build
 from bot.commands.chinese import run
 from bot.commands.doctor import examine
@@ -27,7 +28,6 @@ from bot.store import Store
 from bot.store.schema import upgrade
 from bot.store.trouble import in_words
 from tests import make
-from tests.conftest import Cluster
 
 MEMBERS = make.roster()
 

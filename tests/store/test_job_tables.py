@@ -2,9 +2,9 @@
 
 from sqlalchemy import text
 
+from benchmarks.cluster import Cluster
 from bot.store import jobs, schema
 from bot.store.engine import make_engine
-from tests.conftest import Cluster
 
 AS_THEY_WERE = (
     "ALTER FUNCTION procrastinate_defer_jobs_v2 RENAME TO procrastinate_defer_jobs_v1",
