@@ -7,6 +7,7 @@ Compared is what was written and who is told, without the free words; of a quest
 Lines whose plain sentences lead nowhere tell nothing, and are left out.
 """
 
+import json
 import re
 import sys
 from collections import Counter
@@ -16,7 +17,7 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Protocol
+from typing import NamedTuple, Protocol
 
 from sqlalchemy import text as sql
 
@@ -56,6 +57,7 @@ _WRITTEN = {
     "promises": "DISTINCT recipient, substr(not_before, 1, 13), state",
 }
 _FREE_WORDS = ("SELECT note FROM item_steps", "SELECT topic FROM study_entries", "SELECT topic FROM services")
+_AGENDAS = "SELECT topic, more_topics, points, resolutions FROM activities WHERE held_on > '2026-11-15'"
 _LEFT_OPEN = re.compile("没有?(?:听懂|听明白|把握|登记|另外登记|找到|看出|发出|办)|不知道|请问|只登记了|吗？")
 _FACT = re.compile(r"第.{1,3}党支部|[\d.]+[分项个次人件月]")
 
@@ -99,6 +101,14 @@ class Outcome:
         if self.written == meant.written and all(one in self.text for one in meant.told):
             return Mark.SAME
         return Mark.SAYS_SO if self.is_open else Mark.SILENT
+
+
+class Talk(NamedTuple):
+    """What it has `written`, the `words` that meetings have got by it, and its last `answer` before the yes."""
+
+    written: Rows
+    words: str
+    answer: str
 
 
 class Chat:
@@ -166,8 +176,10 @@ class Court:
 
     def sent(self, name: str, message: str) -> tuple[str, list[str]]:
         """The answer, and all that other people get once its card has its yes."""
-        began = self._work.at
+        began, (*earlier, message) = self._work.at, message.split(THEN)
         with self._work.savepoint(keep=False):
+            for one in earlier:
+                self._says(name, one)
             before = {one.key for one in self._work.promises.under("", began)}
             answer = self._says(name, message)
             if _is_a_card(answer):
@@ -186,6 +198,21 @@ class Court:
             kept = list(self._free_words() - before)
         self._work.at = began
         return answer.text, kept
+
+    def talk(self, name: str, messages: Sequence[str]) -> Talk:
+        """Its last card gets a yes."""
+        began = self._work.at
+        with self._work.savepoint(keep=False):
+            before, (*_, answer) = self._agendas(), [self._says(name, one) for one in messages]
+            if _is_a_card(answer):
+                self._says(name, YES)
+            found = Talk(self._rows() - self._before, "\n".join(self._agendas() - before), answer.text)
+        self._work.at = began
+        return found
+
+    def _agendas(self) -> Counter[str]:
+        rows = self._work.connection.execute(sql(_AGENDAS))
+        return Counter(str([topic, *(json.loads(one or "0") for one in lists)]) for topic, *lists in rows)
 
     def _free_words(self) -> Counter[str]:
         rows = (row for query in _FREE_WORDS for row in self._work.connection.execute(sql(query)))

@@ -1,15 +1,13 @@
 """The last look at a message for other people: whatever has been made of it, its card has all his words [decision 231]."""
 
 from collections.abc import Callable
-from contextlib import suppress
 from functools import partial
 
 from bot.chat import Reply
 from bot.conversation import waiting
-from bot.conversation.handling import Unwanted, together
 from bot.conversation.hearing import MustWrite
 from bot.conversation.router import Message
-from bot.conversation.second_try import Tried, tried
+from bot.conversation.second_try import Tried, or_another_card
 from bot.language.context import how_it_went
 from bot.language.exactly import nothing_lost
 from bot.language.exactly.words_and_order import ForOthers
@@ -37,17 +35,12 @@ def on_its_card(
         return usual()
     if not may_write:
         raise MustWrite
-    with suppress(Unwanted), work.savepoint():
-        first = tried(message, usual, work)
-        if not (whole := _rather(message, told, first, is_new=first.waits not in ((), waited))):
-            return first.reply
-        raise Unwanted
-    with suppress(Unwanted), work.savepoint():
-        second = tried(message, partial(together, message, whole, work), work)
-        if not second.wrote and how_it_went.is_a_card(second.reply.text):
-            return second.reply
-        raise Unwanted
-    return usual()
+    return or_another_card(
+        message,
+        usual,
+        lambda first: _rather(message, told, first, is_new=first.waits not in ((), waited)),
+        work,
+    )
 
 
 def _rather(message: Message, told: ForOthers, usual: Tried, *, is_new: bool) -> list[Reading]:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from bot.chat import Reply
 from bot.conversation import waiting, whom
-from bot.conversation.handling import Unwanted
+from bot.conversation.handling import Unwanted, together
 from bot.conversation.router import Message
 from bot.domain.refusal import Refusal
 from bot.language.context import how_it_went, replies
@@ -66,4 +66,21 @@ def or_rather(message: Message, usual: Callable[[], Reply], others: Sequence[Sec
             if one.is_good(second):
                 return second.reply
             raise Unwanted
+    return usual()
+
+
+def or_another_card(
+    message: Message, usual: Callable[[], Reply], rather: Callable[[Tried], Sequence[Reading]], work: Work
+) -> Reply:
+    """The usual answer, unless with it before its eyes `rather` knows what should stand on a card instead."""
+    with suppress(Unwanted), work.savepoint():
+        first = tried(message, usual, work)
+        if not (readings := rather(first)):
+            return first.reply
+        raise Unwanted
+    with suppress(Unwanted), work.savepoint():
+        second = tried(message, lambda: together(message, readings, work), work)
+        if not second.wrote and how_it_went.is_a_card(second.reply.text):
+            return second.reply
+        raise Unwanted
     return usual()

@@ -45,6 +45,7 @@ from bot.conversation import (
     while_asked,
     whom,
     without_a_scene,
+    word_to_one,
     worked_out,
     worries,
 )
@@ -152,7 +153,8 @@ class Dialogue:
                 return answer(is_pieced=False)
             return only_spoken_of.unless_it_is(message, heard.sense.halves, answer, work)
 
-        reply = all_he_tells.on_its_card(message, heard.typed, in_earnest, work, may_write=may_write)
+        told = partial(all_he_tells.on_its_card, message, heard.typed, in_earnest, work, may_write=may_write)
+        reply = word_to_one.on_its_card(message, heard.incoming.text, told, work, may_write=may_write)
         return told_beside_it.rather_than(reply, message, alone, work, may_write=may_write)
 
     def _alone(self, heard: Heard, work: Work) -> Reply:

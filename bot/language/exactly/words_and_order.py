@@ -26,26 +26,26 @@ _BEGINS_A_ROW = phrase("[大全所各每支委班组党同我咱俺本两俩三�
 _WHOM = "(?P<whom>[⠀-⣿]|[他她][们俩]?(?:[几两二俩][个人位]|本人)?)"
 _TO_THE_BOT = "你|您|[帮替代][我为]|帮忙|麻烦|劳驾|受累|烦[请你]|小助手"
 _THESE_WORDS = "把?(?:这[个条段些两几]{1,2}话?|此条|以上(?:内容)?)|照(?:这[个么样]|此)|就这[么样]"
-_PLEASE = f"(?:{_TO_THE_BOT}|{_THESE_WORDS}|那个|[请望那就再先快给嗯并]|同时|辛苦|麻溜|赶紧|即刻|马上|现在|顺便|干脆|原样|单独){{0,6}}"
-_ONCE = "(?:一?[下哈]子?(?![午班周次个月星礼载发去])|一?声儿?|一[句圈遍]|一嗓子)"
+PLEASE = f"(?:{_TO_THE_BOT}|{_THESE_WORDS}|那个|[请望那就再先快给嗯并]|同时|辛苦|麻溜|赶紧|即刻|马上|现在|顺便|干脆|原样|单独){{0,6}}"
+ONCE = "(?:一?[下哈]子?(?![午班周次个月星礼载发去])|一?声儿?|一[句圈遍]|一嗓子)"
 _A_NOTICE = "[一个条则]{1,2}(?:[一-鿿]{0,4}通知|消息|信息|更正|提醒)|通知|消息"
-_TELLS = f"(?:群?发|下)(?:{_A_NOTICE})给|通知|告[诉知]|转[告达]|传达|周知|知会|同步|艾特|[转下群]发|[发推]送"
-_URGES = "提醒|催促|催一?催|催|督促"
-_SAYS = f"说[说给]?(?![过了好不])|讲(?![过了课话党])|(?:[喊吼吱]|吆喝|言语|招呼|解释)(?={_ONCE})|[传带捎][个句]话儿?|发(?:{_A_NOTICE})|发(?={_ONCE}|到|过去|一个)|通知"
-_ENDS = "(?:到起?|[下出过]去|掉)?(?:就行|就好|即可)?[吧啊哈呀哇嘛咯呗哒]*"
+TELLS = f"(?:群?发|下)(?:{_A_NOTICE})给|通知|告[诉知]|转[告达]|传达|周知|知会|同步|艾特|[转下群]发|[发推]送"
+URGES = "提醒|催促|催一?催|催|督促"
+SAYS = f"说[说给]?(?![过了好不])|讲(?![过了课话党])|(?:[喊吼吱]|吆喝|言语|招呼|解释)(?={ONCE})|[传带捎][个句]话儿?|发(?:{_A_NOTICE})|发(?={ONCE}|到|过去|一个)|通知"
+ENDS = "(?:到起?|[下出过]去|掉)?(?:就行|就好|即可)?[吧啊哈呀哇嘛咯呗哒]*"
 _PAUSE = "[，。；：！？~… \n]"
 _AT_A_PAUSE = f"(?={_PAUSE}|$)"
 _ORDERS = tuple(
     map(
         phrase,
         (
-            f"{_PLEASE}(?:(?P<urges>{_URGES})|{_TELLS}|[发推转](?=[给至])){_ONCE}?[给到至]?{_WHOM}(?:的{_AT_A_PAUSE})?{_ONCE}?(?:{_ENDS}{_AT_A_PAUSE})?",
-            f"{_PLEASE}[跟给和向对挨在]{_WHOM}的?(?:那[边儿])?[都也]?(?:{_SAYS})(?:{_ONCE}|一个)?(?:{_ENDS}{_AT_A_PAUSE})?",
-            f"{_PLEASE}(?:[发告]|问{_ONCE}|范围：)(?P<whom>[⠀-⣿]|支部){_ENDS}{_AT_A_PAUSE}",
-            f"{_PLEASE}要?让(?P<whom>{SEVERAL}|[他她]们)都?知道{_ENDS}{_AT_A_PAUSE}",
-            f"{_WHOM}的?(?:那[边儿])?(?:[都也要]|给我|{_TO_THE_BOT}){{1,4}}给?(?:(?P<urges>{_URGES})|{_TELLS}|{_SAYS}){_ONCE}?{_ENDS}{_AT_A_PAUSE}",
-            f"{_PLEASE}发(?:{_A_NOTICE})(?![给过了])(?P<whom>)(?:{_ENDS}{_AT_A_PAUSE})?",
-            f"{_PLEASE}(?:{_TELLS}|代发|[传带捎][个句]话儿?|(?<=[个么样此])发|[发转推](?={_ONCE}|[下出]去)|(?<=[我你给])(?:说说|[说讲喊吼](?={_ONCE}))|吆喝)(?P<whom>){_ONCE}?{_ENDS}{_AT_A_PAUSE}",
+            f"{PLEASE}(?:(?P<urges>{URGES})|{TELLS}|[发推转](?=[给至])){ONCE}?[给到至]?{_WHOM}(?:的{_AT_A_PAUSE})?{ONCE}?(?:{ENDS}{_AT_A_PAUSE})?",
+            f"{PLEASE}[跟给和向对挨在]{_WHOM}的?(?:那[边儿])?[都也]?(?:{SAYS})(?:{ONCE}|一个)?(?:{ENDS}{_AT_A_PAUSE})?",
+            f"{PLEASE}(?:[发告]|问{ONCE}|范围：)(?P<whom>[⠀-⣿]|支部){ENDS}{_AT_A_PAUSE}",
+            f"{PLEASE}要?让(?P<whom>{SEVERAL}|[他她]们)都?知道{ENDS}{_AT_A_PAUSE}",
+            f"{_WHOM}的?(?:那[边儿])?(?:[都也要]|给我|{_TO_THE_BOT}){{1,4}}给?(?:(?P<urges>{URGES})|{TELLS}|{SAYS}){ONCE}?{ENDS}{_AT_A_PAUSE}",
+            f"{PLEASE}发(?:{_A_NOTICE})(?![给过了])(?P<whom>)(?:{ENDS}{_AT_A_PAUSE})?",
+            f"{PLEASE}(?:{TELLS}|代发|[传带捎][个句]话儿?|(?<=[个么样此])发|[发转推](?={ONCE}|[下出]去)|(?<=[我你给])(?:说说|[说讲喊吼](?={ONCE}))|吆喝)(?P<whom>){ONCE}?{ENDS}{_AT_A_PAUSE}",
         ),
     )
 )
@@ -210,7 +210,7 @@ def _without_asides(text: str) -> tuple[list[str], list[str]]:
             sentences.append([])
     kept, asides = list[str](), list[str]()
     for clauses in sentences:
-        places = [at for at, one in enumerate(clauses) if _is_said_to_us(one)]
+        places = [at for at, one in enumerate(clauses) if is_said_to_us(one)]
         if places[:1] == [0] and not kept:  # 小助手，…
             kept += [one for at, one in enumerate(clauses) if at not in places]
             asides += [clauses[at] for at in places]
@@ -221,7 +221,7 @@ def _without_asides(text: str) -> tuple[list[str], list[str]]:
     return kept, asides
 
 
-def _is_said_to_us(clause: str) -> bool:
+def is_said_to_us(clause: str) -> bool:
     words = clause.strip(_EDGES)
     again = (one.fullmatch(words) for one in _ORDERS)
     return _AN_ASIDE.search(words) is not None or any(

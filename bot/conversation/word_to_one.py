@@ -1,0 +1,142 @@
+"""A word for one person has his words, none of the talk around them, and says what it is about [decision 237]."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from functools import partial
+
+from bot.chat import Reply
+from bot.conversation import last_question, waiting
+from bot.conversation.handling import together
+from bot.conversation.hearing import MustWrite
+from bot.conversation.router import Message
+from bot.conversation.second_try import Tried, or_another_card
+from bot.domain.people import Person
+from bot.language.cards.drafting.dictated import MAY_BE_DICTATED, dictated
+from bot.language.context import how_it_went, replies
+from bot.language.context.what_it_is_about import of_his_leave, what_it_is_about
+from bot.language.exactly.addressing import PASSED_ON, TO
+from bot.language.exactly.as_ordered import OUR_MATTERS, left_over
+from bot.language.exactly.word_to_one import A_MATTER, MAY_BE_ONE, WordToOne, word_to_one
+from bot.language.intents import Intent, Reading
+from bot.language.slots.nudging import WORDS
+from bot.language.text.normalise import clean
+from bot.store.pendings import Pending
+from bot.language.slots.telling import ANNOUNCED
+from bot.conversation.spoken_of import shown_last
+from bot.store.work import Work
+
+_PLEASE_SEE_TO_IT = "请您抽空办一下"
+_MAY_BE_REWORDED = ANNOUNCED | {Intent.NOTIFY}
+_OWED_OF = {"验收": "verifiers", "延期申请": "extension", "整改": "item", "请假": "leave", "审批": "leave"}
+
+
+def on_its_card(
+    message: Message, typed: str, usual: Callable[[], Reply], work: Work, *, may_write: bool
+) -> Reply:
+    """Nothing is written by it.
+
+    Raises:
+        MustWrite: there is something to try, and only the writer can undo it.
+    """
+    may_be = MAY_BE_ONE.search(typed) or MAY_BE_DICTATED.search(typed)
+    if not may_be or not message.is_typed_in_private or message.intent is Intent.REFUSE_SECRET:
+        return usual()
+    card = waiting.current(message, work)
+    card = card if card is not None and card.expires_at > message.at else None
+    reworded = card and _as_dictated(card, typed)
+    may_be_a_change = card and (
+        not card.shown or any(one["intent"] in _MAY_BE_REWORDED for one in card.readings)
+    )
+    rather = None if may_be_a_change else _as_told(message, work)
+    if (reworded or rather) and not may_write:
+        raise MustWrite
+    if card and reworded:
+        work.pending.drop(card.address)
+        return together(message, [reworded], work)
+    return or_another_card(message, usual, rather, work) if rather else usual()
+
+
+def _as_dictated(card: Pending, typed: str) -> Reading | None:
+    """To a card of words that are to go out; of one of our reminders, for the one person that it names."""
+    shown = waiting.waits(card).readings if card.shown else ()
+    if [one.intent for one in shown] != [Intent.NOTIFY]:
+        return None
+    slots = shown[0].slots
+    if WORDS not in slots and len(slots.get("names", ())) != 1:
+        return None
+    slots = slots if WORDS in slots else {TO: PASSED_ON, "names": slots["names"]}
+    words = dictated(clean(typed), slots.get(WORDS, ""))
+    return Reading(Intent.NOTIFY, {**slots, WORDS: words}) if words else None
+
+
+def _as_told(message: Message, work: Work) -> Callable[[Tried], list[Reading]] | None:
+    marked = partial(message.reader.marked, speaker=message.sender, at=message.at)
+    word = word_to_one(marked(message.text))
+    if word is None or message.reader.was_taught(message.text, message.sender, message.at):
+        return None
+    last, about = last_question.kept(message, work), ""
+    if (
+        word.whom
+        and replies.awaits_approval(shown := shown_last(message, work))
+        and word.whom.name in shown
+    ):
+        about = of_his_leave(word)
+    elif last is not None and (question := last_question.asked_last(message, work)):
+        answer = marked(last_question.its_answer(message, work))
+        about = what_it_is_about(word, question, last.question, answer)
+        word = replace(word, whom=word.whom or _only_other(message, marked(last.question).known()))
+    return partial(_rather, message, word, about) if word.whom else None
+
+
+def _only_other(message: Message, people: list[Person]) -> Person | None:
+    others = set(people) - {message.sender}
+    return others.pop() if len(others) == 1 else None
+
+
+def _rather(message: Message, word: WordToOne, about: str, usual: Tried) -> list[Reading]:
+    """Nothing where the usual answer has done something, has another matter on its card, or says as much."""
+    names, first = [word.whom.name] if word.whom else [], usual.waits[0] if usual.waits else None
+    if (
+        usual.wrote
+        or usual.is_refused
+        or any(one.intent is not Intent.NOTIFY for one in usual.waits if not _is_poor(usual))
+    ):
+        return []
+    as_read = next((one for one in usual.waits if WORDS in one.slots), None)
+    if as_read is not None and as_read.slots.get("names") != names:
+        return []
+    if as_read is None and not _is_his_to_say(message, word, about, usual, first):
+        return []
+    words = word.in_full(as_read.slots[WORDS] if as_read and word.words else "") if word.words else ""
+    words = words or _PLEASE_SEE_TO_IT * (bool(about) and word.how == "urges")
+    if not words:
+        return []
+    words = f"关于{about}，{words}" if about else words
+    kept = as_read.slots if as_read else {TO: PASSED_ON, "names": names}
+    return (
+        []
+        if usual.waits == (as_read,) and kept[WORDS] == words
+        else [Reading(Intent.NOTIFY, {**kept, WORDS: words})]
+    )
+
+
+def _is_poor(usual: Tried) -> bool:
+    return how_it_went.only_guesses(usual.reply.text) or how_it_went.has_no_answer(usual.reply.text)
+
+
+def _is_his_to_say(message: Message, word: WordToOne, about: str, usual: Tried, ours: Reading | None) -> bool:
+    """Unless one of our reminders says it, he is asked something back, or he has only asked us."""
+    shown = usual.reply.text
+    if ours is not None and how_it_went.is_a_card(shown):
+        owed = next((what for name, what in _OWED_OF.items() if about.endswith(name)), None)
+        words = message.reader.marked(word.words, message.sender, message.at)
+        is_ours = OUR_MATTERS.search(word.words) or A_MATTER.search(word.words) or left_over(words) < 2
+        return ours.slots.get("what") != owed if owed else ours.slots.get("what") == "item" and not is_ours
+    if word.how == "has" or (word.how == "asks" and not _is_poor(usual)):
+        return False
+    if word.how == "urges":
+        return bool(about) or _is_poor(usual)
+    return not word.only_urges and (
+        _is_poor(usual)
+        or (ours is None and message.intent in last_question.QUESTIONS and replies.is_sure(shown))
+    )

@@ -1,0 +1,102 @@
+"""党费还有谁没交 ‖ 催一下刘洋，今天交了: who gets the word has not seen the question, so it says what it is about [decision 237]."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from bot.language.context.replies import numbers_in, without_examples
+from bot.language.exactly.word_to_one import WordToOne
+from bot.language.intents import Intent, Reading
+from bot.language.marking.marks import DAY, EVENT
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+MOST_PROBLEMS = 4
+_GOES_ON = "[这那](?:[两三四五几俩]?[个件条项]|事|天)|抓紧|尽快|赶紧|务必|最迟|到期|截止|麻溜|动静|就等|快点|[天号午周班一二三四五]之?前"
+_OF_A_LEAVE = phrase("(?<![放休寒暑])假(?![如期])")
+_ITS_TEXT = phrase("^[^\n]*?\\d+号“([^”]+)”")
+_TURNS_AWAY = phrase("另外|对了|顺便|还有.{0,2}事")
+
+
+@dataclass(frozen=True, slots=True)
+class _Matter:
+    """Words that go on with it; and those of which one `names` it."""
+
+    verbs: str
+    names: str
+
+
+_DUES = _Matter("交|缴|收|转|补|给|[齐欠]|钱|现金|催|存|联系|名单", "党费")
+_LEAVE = _Matter("批|同意|证明|票|出发|缺勤|缺席|等着|看一?下", "假")
+_VERIFYING = _Matter("验|看|办|材料|缺|销号|结果", "[0-9]号")
+_MORE_TIME = _Matter("批|定|结果|理由|同意|答复|汇总", "[0-9]号")
+_PROBLEMS = _Matter(
+    "改|弄|交|签|补|完|换|牵头|负责|报|催|拍|本子|记录|排个?版|落实|解决|进展", "[0-9]号(?![之以]?前)"
+)
+_MEETING = _Matter(
+    "到|带|准备|列席|记录|会上|参加|主持|领学|发言|位[子置]|排庭|汇报|来不了|去不了",
+    "[委大组活]会|学习|党[课日]",
+)
+
+
+def what_it_is_about(word: WordToOne, question: Reading, asked: str, answer: Said) -> str:
+    """Empty where his words name it, have turned to something else, or the question was of nothing that could be meant."""
+    found = next(_matters(question, asked, answer), None)
+    return _if_it_goes_on(word, *found) if found else ""
+
+
+def of_his_leave(word: WordToOne) -> str:
+    """Of a word for the one who, as he has just been told, is to approve it."""
+    return _if_it_goes_on(word, "我的请假", _LEAVE)
+
+
+def _if_it_goes_on(word: WordToOne, name: str, matter: _Matter) -> str:
+    if _TURNS_AWAY.search("，".join((*word.story, word.words))) or re.search(matter.names, word.in_full()):
+        return ""
+    others = (one for one in (_DUES, _LEAVE, _MEETING) if one is not matter)
+    if any(re.search(one.names, word.words) for one in others):
+        return ""
+    return name if word.only_urges or re.search(f"{_GOES_ON}|{matter.verbs}", word.words) else ""
+
+
+def _matters(question: Reading, asked: str, answer: Said) -> Iterator[tuple[str, _Matter]]:
+    slots, shown = question.slots, without_examples(answer.source)
+    if "党费" in asked:
+        month = int(slots["period"]["from"][5:7]) if "period" in slots else answer.today.month
+        is_one_month = "period" not in slots or slots["period"]["from"][:7] == slots["period"]["to"][:7]
+        yield f"{month}月党费" if is_one_month else "党费", _DUES
+    if _OF_A_LEAVE.search(asked):
+        whose = (
+            "我的" if question.intent is Intent.QUERY_OWN else f"{slots['name']}的" if "name" in slots else ""
+        )
+        yield f"{whose}请假" if whose else "请假的审批", _LEAVE
+    if "延期" in asked:
+        yield f"{_problems(shown)}的延期申请", _MORE_TIME
+    if question.intent is Intent.QUERY_ITEMS:
+        are_handed_in = slots.get("state") == "submitted" or "待验收" in shown.partition("\n")[0]
+        yield (
+            (f"{_problems(shown)}的验收", _VERIFYING)
+            if are_handed_in
+            else (f"{_problems(shown)}的整改", _PROBLEMS)
+        )
+    if question.intent is Intent.QUERY_CALENDAR:
+        yield _the_meeting(answer), _MEETING
+
+
+def _problems(shown: str) -> str:
+    numbers = sorted(dict.fromkeys(numbers_in(shown)), key=int)
+    if len(numbers) == 1 and (text := _ITS_TEXT.match(shown)):
+        return f"{numbers[0]}号问题（{text[1]}）"
+    return "、".join(f"{one}号" for one in numbers) * (len(numbers) <= MOST_PROBLEMS) + "问题"
+
+
+_ON_ITS_DAY = phrase(f"(?m)^({DAY})[^\n]*?({EVENT})")
+
+
+def _the_meeting(answer: Said) -> str:
+    """Where the answer lists only one."""
+    listed = _ON_ITS_DAY.findall(answer.text)
+    if len(listed) != 1:
+        return ""
+    day, name = (answer.marks.plain(one).partition("（")[0] for one in listed[0])
+    return f"{day}{name}"
