@@ -7,7 +7,7 @@ from bot.chat import Reply
 from bot.conversation import waiting
 from bot.conversation.hearing import MustWrite
 from bot.conversation.router import Message
-from bot.conversation.second_try import Tried, or_another_card
+from bot.conversation.second_try import Instead, Tried, card_of, or_another_card
 from bot.language.context import how_it_went
 from bot.language.exactly import nothing_lost
 from bot.language.exactly.words_and_order import ForOthers
@@ -35,12 +35,11 @@ def on_its_card(
         return usual()
     if not may_write:
         raise MustWrite
-    return or_another_card(
-        message,
-        usual,
-        lambda first: _rather(message, told, first, is_new=first.waits not in ((), waited)),
-        work,
-    )
+
+    def rather(first: Tried) -> Instead | None:
+        return card_of(message, _rather(message, told, first, is_new=first.waits not in ((), waited)), work)
+
+    return or_another_card(message, usual, rather, work)
 
 
 def _rather(message: Message, told: ForOthers, usual: Tried, *, is_new: bool) -> list[Reading]:

@@ -74,7 +74,7 @@ def onto_card(
 def of_a_record(message: Message, said: Said, work: Work) -> Reading | None:
     """A resolution or a point by itself, as what is added to the meeting it was made in."""
     found = outcome_of(message)
-    record = _record(message, said, work) if found.resolutions or found.points else None
+    record = record_meant(message, said, work) if found.resolutions or found.points else None
     if record is None:
         return None
     points = () if record.event in OF_CRITICISM else found.points
@@ -101,7 +101,7 @@ def _added(
     }
 
 
-def _record(message: Message, said: Said, work: Work) -> Activity | None:
+def record_meant(message: Message, said: Said, work: Work) -> Activity | None:
     """The last of the kind that was named; without a name the one that was logged last, if it was just now or a meeting is spoken of."""
     named = said.event()
     if named is None or named.event is None:

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 
 from bot.chat import Reply
 from bot.conversation import waiting, whom
@@ -69,18 +70,25 @@ def or_rather(message: Message, usual: Callable[[], Reply], others: Sequence[Sec
     return usual()
 
 
+Instead = Callable[[], Reply]
+
+
 def or_another_card(
-    message: Message, usual: Callable[[], Reply], rather: Callable[[Tried], Sequence[Reading]], work: Work
+    message: Message, usual: Callable[[], Reply], rather: Callable[[Tried], Instead | None], work: Work
 ) -> Reply:
-    """The usual answer, unless with it before its eyes `rather` knows what should stand on a card instead."""
+    """The usual answer, unless with it before its eyes `rather` knows another, and that is a card."""
     with suppress(Unwanted), work.savepoint():
         first = tried(message, usual, work)
-        if not (readings := rather(first)):
+        if (instead := rather(first)) is None:
             return first.reply
         raise Unwanted
     with suppress(Unwanted), work.savepoint():
-        second = tried(message, lambda: together(message, readings, work), work)
+        second = tried(message, instead, work)
         if not second.wrote and how_it_went.is_a_card(second.reply.text):
             return second.reply
         raise Unwanted
     return usual()
+
+
+def card_of(message: Message, readings: Sequence[Reading], work: Work) -> Instead | None:
+    return partial(together, message, readings, work) if readings else None

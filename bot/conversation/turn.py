@@ -28,6 +28,7 @@ from bot.conversation import (
     loosely_changed,
     matter_in_hand,
     meant,
+    more_agenda,
     not_of_it,
     only_spoken_of,
     open_question,
@@ -154,7 +155,9 @@ class Dialogue:
             return only_spoken_of.unless_it_is(message, heard.sense.halves, answer, work)
 
         told = partial(all_he_tells.on_its_card, message, heard.typed, in_earnest, work, may_write=may_write)
-        reply = word_to_one.on_its_card(message, heard.incoming.text, told, work, may_write=may_write)
+        typed = heard.incoming.text
+        told = partial(word_to_one.on_its_card, message, typed, told, work, may_write=may_write)
+        reply = more_agenda.on_its_card(message, typed, told, alone, work, may_write=may_write)
         return told_beside_it.rather_than(reply, message, alone, work, may_write=may_write)
 
     def _alone(self, heard: Heard, work: Work) -> Reply:

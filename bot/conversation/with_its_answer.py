@@ -18,7 +18,7 @@ from bot.store.pendings import Pending
 from bot.store.work import Work
 
 SHORT = 5
-_TOLD_BESIDE = ("topic", "more_topics", "party_work", "minutes", "lecturer", "place")
+_TOLD_BESIDE = ("topic", "more_topics", "points", "resolutions", "party_work", "minutes", "lecturer", "place")
 _MEETINGS = frozenset({Intent.LOG_MEETING, Intent.PLAN_MEETING})
 
 

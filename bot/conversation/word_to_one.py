@@ -9,7 +9,8 @@ from bot.conversation import last_question, waiting
 from bot.conversation.handling import together
 from bot.conversation.hearing import MustWrite
 from bot.conversation.router import Message
-from bot.conversation.second_try import Tried, or_another_card
+from bot.conversation.second_try import Tried, card_of, or_another_card
+from bot.conversation.spoken_of import shown_last
 from bot.domain.people import Person
 from bot.language.cards.drafting.dictated import MAY_BE_DICTATED, dictated
 from bot.language.context import how_it_went, replies
@@ -19,10 +20,9 @@ from bot.language.exactly.as_ordered import OUR_MATTERS, left_over
 from bot.language.exactly.word_to_one import A_MATTER, MAY_BE_ONE, WordToOne, word_to_one
 from bot.language.intents import Intent, Reading
 from bot.language.slots.nudging import WORDS
+from bot.language.slots.telling import ANNOUNCED
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
-from bot.language.slots.telling import ANNOUNCED
-from bot.conversation.spoken_of import shown_last
 from bot.store.work import Work
 
 _PLEASE_SEE_TO_IT = "请您抽空办一下"
@@ -53,7 +53,11 @@ def on_its_card(
     if card and reworded:
         work.pending.drop(card.address)
         return together(message, [reworded], work)
-    return or_another_card(message, usual, rather, work) if rather else usual()
+    return (
+        or_another_card(message, usual, lambda first: card_of(message, rather(first), work), work)
+        if rather
+        else usual()
+    )
 
 
 def _as_dictated(card: Pending, typed: str) -> Reading | None:
@@ -75,11 +79,7 @@ def _as_told(message: Message, work: Work) -> Callable[[Tried], list[Reading]] |
     if word is None or message.reader.was_taught(message.text, message.sender, message.at):
         return None
     last, about = last_question.kept(message, work), ""
-    if (
-        word.whom
-        and replies.awaits_approval(shown := shown_last(message, work))
-        and word.whom.name in shown
-    ):
+    if word.whom and replies.awaits_approval(shown := shown_last(message, work)) and word.whom.name in shown:
         about = of_his_leave(word)
     elif last is not None and (question := last_question.asked_last(message, work)):
         answer = marked(last_question.its_answer(message, work))

@@ -1,6 +1,5 @@
 """From a message to what it says: marked, cut into its matters, each judged; and what it is to what waits for an answer."""
 
-import re
 from collections.abc import Callable, Sequence
 from datetime import datetime
 from functools import cache, lru_cache, partial
@@ -38,25 +37,13 @@ from bot.language.exactly.own_file import MAY_WANT_ONE, own_file
 from bot.language.exactly.which_file import as_described, of_its_kind
 from bot.language.intents import Choice, Intent, Reading, Settled, Understanding, Waiting
 from bot.language.lists import as_a_list
-from bot.language.marking.as_words import with_topics_as_words
-from bot.language.marking.branches import BranchNames
-from bot.language.marking.corrections import as_corrected
-from bot.language.marking.counted_days import mark_counted_days
-from bot.language.marking.dates import mark_dates
-from bot.language.marking.events import mark_events
-from bot.language.marking.framed import within_their_frames
-from bot.language.marking.headed import with_their_labels
-from bot.language.marking.items import mark_items
-from bot.language.marking.marks import BRANCH, MarkKind, Marks
-from bot.language.marking.mood import Mood, forwarded
-from bot.language.marking.names import Directory
-from bot.language.marking.numbers import mark_numbers
+from bot.language.marker import Marker
+from bot.language.marking.marks import MarkKind, Marks
+from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said
-from bot.language.marking.subjects import Subjects
-from bot.language.marking.when_told import without_when_it_is_told
 from bot.language.pasted.reading import MAY_BE_PASTED, Pasted, as_pasted, without_what_it_decided
+from bot.language.pasted.with_agenda import read_without_it
 from bot.language.phrase import phrase
-from bot.language.plain_forms import in_plain_forms
 from bot.language.plain_forms.headed_lists import with_their_heads_last
 from bot.language.plain_forms.in_parts import with_one_count
 from bot.language.plain_forms.likewise import each_in_full
@@ -75,11 +62,9 @@ from bot.language.slots.materials import cited, link_in, names_material, of_mate
 from bot.language.slots.revoking import names_what_goes
 from bot.language.slots.telling import with_notice
 from bot.language.text.courtesy import without_courtesy
-from bot.language.text.misheard import as_meant
-from bot.language.text.normalise import as_restarted, clean, without_pictures
+from bot.language.text.normalise import clean, without_pictures
 from bot.language.text.padding import closed_up
 from bot.language.text.secrecy import must_not_enter
-from bot.language.text.shorthand import written_out
 from bot.language.text.tables import as_sentences
 from bot.language.weighed.dictation import as_dictated, with_its_pauses
 from bot.language.weighed.matters import Weigh, matters
@@ -99,7 +84,6 @@ _CALLS_UPON = phrase(r"@(\w{2,4})\s[^我@]*(?:你|自己|记得)")
 
 Abridge = Callable[[Said, Understanding, Read], Understanding]
 ReadOf = Callable[[str, Person, datetime], Understanding]
-Mend = Callable[[str, Marks], str]
 Position = tuple[object, ...]
 
 
@@ -117,10 +101,8 @@ class Reader:
         """Who learns how to `abridge` brings his own way."""
         self._abridge = abridge
         self._roster = roster
-        self._calendar = calendar
-        self._branches = BranchNames(roster)
-        self._people = Directory(roster, self._branches)
-        self._subjects = Subjects(standard)
+        marker = Marker(roster, calendar, standard)
+        self._marked, self._people = marker.marked, marker.people
         self._names = roster.all_names
         self._refrains: dict[Position, Understanding] = {}
         self._taught = Taught(roster, self.whole)
@@ -134,7 +116,11 @@ class Reader:
         A few words that name nobody mean the same from everybody in a like position: 签到 is read once, not 300 times.
         """
         paper = self.pasted(text, speaker, at, self._plainly)
-        return paper.understanding if paper else self._plainly(text, speaker, at)
+        if paper is not None:
+            return paper.understanding
+        usual, plainly = self._plainly(text, speaker, at), partial(self._plainly, speaker=speaker, at=at)
+        marked = partial(self.marked, speaker=speaker, at=at)
+        return read_without_it(text, usual, self._names, marked, plainly) if speaker.offices else usual
 
     def pasted(self, text: str, speaker: Person, at: datetime, read: ReadOf) -> Pasted | None:
         """A notice, minutes or a list, of somebody who keeps them."""
@@ -347,43 +333,6 @@ class Reader:
 
     def _marked_anew(self, text: str, speaker: Person, at: datetime) -> Said:
         return self._marked(clean(text), speaker, at, Marks())
-
-    def _spoken_of(self, text: str) -> str:
-        """The one branch that somebody of the organ names; empty where there is none, or several."""
-        marks = Marks()
-        marked = self._branches.mark(text.replace("书记", "，"), marks)
-        named = {marks.value(one) for one in re.findall(BRANCH, marked)}
-        return str(named.pop()) if len(named) == 1 else ""
-
-    def _marked(
-        self, plain: str, speaker: Person, at: datetime, marks: Marks, mend: Mend = as_corrected
-    ) -> Said:
-        source = text = as_meant(written_out(as_restarted(plain)), self._people.covers)
-        text = self._people.mark_exact(text, speaker, marks, self._spoken_of(text) if speaker.roles else "")
-        text = self._branches.mark(text, marks)
-        text = self._branches.mark_bare(text, marks) if speaker.roles else text
-        text = mark_events(text, marks)
-        text = self._people.mark_spoken(text, speaker, marks)
-        text = mark_items(mark_counted_days(text, marks), marks)
-        text = within_their_frames(mark_dates(text, marks), marks, at.date())
-        text = without_when_it_is_told(text, marks, at.date(), self._calendar)
-        text = with_their_labels(self._people.mark_inexact(text, speaker, marks))
-        text = with_topics_as_words(mend(mark_numbers(text, marks), marks), marks)
-        branch = self._roster.branch(speaker.branch)
-        said = Said(
-            text,
-            marks,
-            Mood.STATEMENT,
-            speaker,
-            branch,
-            at,
-            self._calendar,
-            self._subjects,
-            self._branches,
-            source,
-            marks.plain(text),
-        )
-        return in_plain_forms(said)
 
 
 def weigher(whole: Said) -> Weigh:

@@ -22,7 +22,7 @@ _COUNTED = (("应到", "due"), ("实到", "present"))
 """What the whole has, its frame must not lose."""
 _WHO_CAME = frozenset({"present", "leave", "absent"})
 _OF_THE_MEETING = frozenset({Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.CHECK_IN, Intent.OTHER})
-_OF_A_CASE = phrase(
+OF_A_CASE = phrase(
     r"[机绝秘涉保]密|内部|外传|某|[原被]告|当事人|合议|量刑|[拟改]判|[民刑行执][初终再申]\d|(?<![方预提议档草答教办立结备以])案(?![例件款卷])"
 )
 _MAY_BE_A_MEETING = phrase("[会课学]|党日|评议")
@@ -80,7 +80,7 @@ def as_pasted(text: str, names: Collection[str], marked: Marked, read: Read, pla
 
 def _may_be_secret(found: Paper, usual: Understanding) -> bool:
     """Topics are kept as they are written: never one that tells of a case."""
-    return usual.is_secret or any(_OF_A_CASE.search(one) for one in found.topics)
+    return usual.is_secret or any(OF_A_CASE.search(one) for one in found.topics)
 
 
 def _has_another_matter(found: Paper, usual: Understanding, plainly: Read) -> bool:

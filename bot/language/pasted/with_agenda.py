@@ -1,0 +1,118 @@
+"""A meeting is read without its agenda, which is then put on its card word for word [decision 238]."""
+
+from collections.abc import Collection, Mapping, Sequence
+
+from bot.language.intents import Intent, Reading, Slots, Understanding
+from bot.language.marking.said import reading
+from bot.language.pasted.agenda import Agenda, agenda_of, only_leads_in
+from bot.language.pasted.agenda_words import POINT, RESOLUTION, SAYS_IT_IS_MORE, TOPIC
+from bot.language.pasted.reading import OF_A_CASE, Marked, Read
+from bot.language.phrase import phrase
+from bot.language.slots.resolving import LONGEST, kept
+from bot.language.slots.topics import PARTY_WORK
+from bot.language.text.normalise import clean
+from bot.language.text.secrecy import without_numbers
+
+MAY_HAVE_AN_AGENDA = phrase("(?:[委大组活议]会|党[课日]|学习|评议).{6}")
+_MAY_ADD_TO_IT = phrase(
+    "议|题|内容|定|研究|讨论|商量|传达|通报|学[习了]|[加补添]|件事|个事|会上|同意|[说做看听搞]了|开展"
+)
+_MEETINGS = frozenset({Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.MOVE_MEETING})
+_OF_CRITICISM = ("org_life_meeting", "member_appraisal")
+"""No point of these is kept [privacy 3]."""
+_NOT_TO_BE_LOST = frozenset({"leave", "absent", "late", "yes", "notify", "note"})
+_ITS_OWN = ("event", "date", "due", "present", "to", "minutes")
+_IS_MORE_THAN_THAT = phrase(
+    "[？吗]|不对|[说打]错|算了|不是|[主议]题[^，。]{0,2}[改换]|通知|告诉|转告|提醒[我大]|问题：|发现|没有?(?:研究|讨论)"
+)
+_PUTS_RIGHT = phrase(
+    "[改换][成为]|不是|不对|错了|去掉|删|不要|不用|应[该为]|[？吗]|什么|啥|哪|没有?(?:研究|讨论)|^(?:确认|取消)"
+)
+_NO_WORDS = phrase("\\W")
+
+
+def told_with_it(text: str, marked: Marked) -> Agenda | None:
+    """Of a message that tells of one meeting, and with it of its agenda."""
+    agenda = agenda_of(clean(text), marked) if MAY_HAVE_AN_AGENDA.search(text) else None
+    return _if_it_may_be_kept(agenda) if agenda and not _IS_MORE_THAN_THAT.search(agenda.frame) else None
+
+
+def added(text: str, marked: Marked) -> Agenda | None:
+    """Of a message that tells nothing but more of the agenda of a meeting in hand."""
+    words = clean(text)
+    may_be = _MAY_ADD_TO_IT.search(words) and not _PUTS_RIGHT.search(words)
+    agenda = agenda_of(words, marked, is_in_hand=True) if may_be else None
+    if agenda is None or not only_leads_in(marked(agenda.frame)):
+        return None
+    agenda.is_added |= SAYS_IT_IS_MORE.search(agenda.frame) is not None
+    return _if_it_may_be_kept(agenda)
+
+
+def _if_it_may_be_kept(agenda: Agenda) -> Agenda | None:
+    """Its words go on record as they are: never those that tell of a case."""
+    return None if any(map(OF_A_CASE.search, agenda.all_of_it)) else agenda
+
+
+def read_without_it(
+    text: str, usual: Understanding, names: Collection[str], marked: Marked, read: Read
+) -> Understanding:
+    """As `usual` where that is plainly one meeting, or the frame is none."""
+    is_plain = usual.is_secret or (usual.asked is None and is_one_meeting(usual.readings))
+    agenda = None if is_plain else told_with_it(text, marked)
+    frame = read(agenda.frame) if agenda else usual
+    is_a_guess = frame.asked is not None and any(one.readings for one in frame.asked.choices)
+    if agenda is None or is_a_guess or not is_one_meeting(frame.readings):
+        return usual
+    (meeting,) = frame.readings
+    is_party_work = meeting.intent is Intent.LOG_MEETING and PARTY_WORK.search(text) is not None
+    words = reading(meeting.intent, topic="；".join(_topics(agenda, names)), party_work=is_party_work or None)
+    return Understanding((Reading(meeting.intent, {**meeting.slots, **words.slots}),), frame.asked)
+
+
+def is_one_meeting(readings: Sequence[Reading]) -> bool:
+    return len(readings) == 1 and readings[0].intent in _MEETINGS
+
+
+def is_as_good(usual: Slots, frame: Slots, shown: str, agenda: Agenda) -> bool:
+    """It is `shown` with all the words and the same facts; or it has a fact that the frame has lost."""
+    same = all(usual.get(name) == frame.get(name) for name in _ITS_OWN)
+    return not _NOT_TO_BE_LOST.isdisjoint(usual.keys() - frame.keys()) or (
+        same and has_the_words([shown], agenda)
+    )
+
+
+def has_the_words(texts: Sequence[str], agenda: Agenda) -> bool:
+    there = _NO_WORDS.sub("", "".join(texts))
+    return all(_NO_WORDS.sub("", one) in there for one in agenda.all_of_it)
+
+
+def onto(slots: Slots, agenda: Agenda, names: Collection[str], *, is_held: bool) -> Slots:
+    """What these slots get, behind what they have. A plan has its whole agenda for a topic; a record has each point."""
+    new = _topics(agenda, names)
+    topics = list(dict.fromkeys(filter(None, (slots.get("topic"), *slots.get("more_topics", ()), *new))))
+    if not is_held:
+        return {"topic": "；".join(topics)} if topics else {}
+    points = [
+        one
+        for one in agenda.told[POINT]
+        if slots.get("event") not in _OF_CRITICISM and not _names(one, names)
+    ]
+    texts: Mapping[str, Sequence[str]] = {"points": points, "resolutions": agenda.told[RESOLUTION]}
+    return {
+        **({"topic": topics[0], "more_topics": topics[1:]} if topics else {}),
+        **{name: list(kept([*slots.get(name, ()), *more])) for name, more in texts.items()},
+    }
+
+
+def _topics(agenda: Agenda, names: Collection[str]) -> list[str]:
+    fit = (one for one in agenda.told[TOPIC] if len(one) <= LONGEST and _may_be_kept(one, names))
+    return list(map(without_numbers, fit))
+
+
+def _may_be_kept(topic: str, names: Collection[str]) -> bool:
+    """What is held against somebody, or ails him, is not [privacy 3]."""
+    return bool(kept([topic])) or not _names(topic, names)
+
+
+def _names(words: str, names: Collection[str]) -> bool:
+    return any(name in words for name in names)
