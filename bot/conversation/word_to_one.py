@@ -17,7 +17,8 @@ from bot.language.context import how_it_went, replies
 from bot.language.context.what_it_is_about import of_his_leave, what_it_is_about
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.exactly.as_ordered import OUR_MATTERS, left_over
-from bot.language.exactly.word_to_one import A_MATTER, MAY_BE_ONE, WordToOne, word_to_one
+from bot.language.exactly.order_to_one import MAY_BE_ONE
+from bot.language.exactly.word_to_one import A_MATTER, WordToOne, word_to_one
 from bot.language.intents import Intent, Reading
 from bot.language.slots.nudging import WORDS
 from bot.language.slots.telling import ANNOUNCED
@@ -25,7 +26,8 @@ from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
-_PLEASE_SEE_TO_IT = "请您抽空办一下"
+_ABOUT, _PLEASE_SEE_TO_IT = "关于", "请您抽空办一下"
+_NO_MATTERS_OF_THEIR_OWN = (Intent.NOTIFY, Intent.AMEND)
 _MAY_BE_REWORDED = ANNOUNCED | {Intent.NOTIFY}
 _OWED_OF = {"验收": "verifiers", "延期申请": "extension", "整改": "item", "请假": "leave", "审批": "leave"}
 
@@ -83,7 +85,13 @@ def _as_told(message: Message, work: Work) -> Callable[[Tried], list[Reading]] |
         about = of_his_leave(word)
     elif last is not None and (question := last_question.asked_last(message, work)):
         answer = marked(last_question.its_answer(message, work))
-        about = what_it_is_about(word, question, last.question, answer)
+        about = what_it_is_about(
+            word,
+            question,
+            marked(last.question),
+            answer,
+            is_last=last_question.just_before(message, work) is not None,
+        )
         word = replace(word, whom=word.whom or _only_other(message, marked(last.question).known()))
     return partial(_rather, message, word, about) if word.whom else None
 
@@ -95,48 +103,40 @@ def _only_other(message: Message, people: list[Person]) -> Person | None:
 
 def _rather(message: Message, word: WordToOne, about: str, usual: Tried) -> list[Reading]:
     """Nothing where the usual answer has done something, has another matter on its card, or says as much."""
-    names, first = [word.whom.name] if word.whom else [], usual.waits[0] if usual.waits else None
-    if (
-        usual.wrote
-        or usual.is_refused
-        or any(one.intent is not Intent.NOTIFY for one in usual.waits if not _is_poor(usual))
-    ):
+    names = [word.whom.name] if word.whom else []
+    others = [one for one in usual.waits if one.intent not in _NO_MATTERS_OF_THEIR_OWN]
+    if usual.wrote or usual.is_refused or (others and how_it_went.is_a_card(usual.reply.text)):
         return []
     as_read = next((one for one in usual.waits if WORDS in one.slots), None)
-    if as_read is not None and as_read.slots.get("names") != names:
+    if as_read is None and not _is_his_to_say(message, word, about, usual):
         return []
-    if as_read is None and not _is_his_to_say(message, word, about, usual, first):
+    read = as_read.slots[WORDS] if as_read else ""
+    if as_read is not None and (as_read.slots.get("names") != names or read.startswith(_ABOUT)):
         return []
-    words = word.in_full(as_read.slots[WORDS] if as_read and word.words else "") if word.words else ""
-    words = words or _PLEASE_SEE_TO_IT * (bool(about) and word.how == "urges")
-    if not words:
+    words = word.in_full(read) or (_PLEASE_SEE_TO_IT if about and word.how == "urges" else "")
+    words = f"{_ABOUT}{about}，{words}" if about and words else words
+    if not words or (usual.waits == (as_read,) and words == read):
         return []
-    words = f"关于{about}，{words}" if about else words
-    kept = as_read.slots if as_read else {TO: PASSED_ON, "names": names}
-    return (
-        []
-        if usual.waits == (as_read,) and kept[WORDS] == words
-        else [Reading(Intent.NOTIFY, {**kept, WORDS: words})]
-    )
+    return [
+        Reading(
+            Intent.NOTIFY, {**(as_read.slots if as_read else {TO: PASSED_ON, "names": names}), WORDS: words}
+        )
+    ]
 
 
-def _is_poor(usual: Tried) -> bool:
-    return how_it_went.only_guesses(usual.reply.text) or how_it_went.has_no_answer(usual.reply.text)
-
-
-def _is_his_to_say(message: Message, word: WordToOne, about: str, usual: Tried, ours: Reading | None) -> bool:
-    """Unless one of our reminders says it, he is asked something back, or he has only asked us."""
+def _is_his_to_say(message: Message, word: WordToOne, about: str, usual: Tried) -> bool:
+    """Unless one of our reminders says it, or he may only have asked us."""
     shown = usual.reply.text
+    ours = next((one for one in usual.waits if one.intent is Intent.NOTIFY), None)
     if ours is not None and how_it_went.is_a_card(shown):
         owed = next((what for name, what in _OWED_OF.items() if about.endswith(name)), None)
         words = message.reader.marked(word.words, message.sender, message.at)
         is_ours = OUR_MATTERS.search(word.words) or A_MATTER.search(word.words) or left_over(words) < 2
         return ours.slots.get("what") != owed if owed else ours.slots.get("what") == "item" and not is_ours
-    if word.how == "has" or (word.how == "asks" and not _is_poor(usual)):
-        return False
+    is_poor = usual.is_poor or how_it_went.only_guesses(shown) or how_it_went.has_no_answer(shown)
+    if word.how == "has" or how_it_went.is_a_card(shown):
+        return bool(about)
     if word.how == "urges":
-        return bool(about) or _is_poor(usual)
-    return not word.only_urges and (
-        _is_poor(usual)
-        or (ours is None and message.intent in last_question.QUESTIONS and replies.is_sure(shown))
-    )
+        return bool(about) or is_poor
+    is_a_lookup = word.how == "tells" and not usual.waits and message.intent in last_question.QUESTIONS
+    return is_poor or (bool(word.words) and not word.only_urges and (bool(about) or is_a_lookup))

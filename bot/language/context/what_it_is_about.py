@@ -15,6 +15,11 @@ MOST_PROBLEMS = 4
 _GOES_ON = "[这那](?:[两三四五几俩]?[个件条项]|事|天)|抓紧|尽快|赶紧|务必|最迟|到期|截止|麻溜|动静|就等|快点|[天号午周班一二三四五]之?前"
 _OF_A_LEAVE = phrase("(?<![放休寒暑])假(?![如期])")
 _ITS_TEXT = phrase("^[^\n]*?\\d+号“([^”]+)”")
+_ARE_TO_COME = "本支部的安排："
+_STANDS_ALONE = phrase(
+    "办公室|来一[趟下]|找我|电话|吃饭|开庭|庭审|案[子件卷]|判决|值班|快递|生日|谢谢|辛苦|下班"
+)
+"""Of the day's work, whatever has been asked."""
 _TURNS_AWAY = phrase("另外|对了|顺便|还有.{0,2}事")
 
 
@@ -26,61 +31,55 @@ class _Matter:
     names: str
 
 
+_ITS_NUMBER = "[0-9]号(?![之以]?前|到期|截止|一过)"
 _DUES = _Matter("交|缴|收|转|补|给|[齐欠]|钱|现金|催|存|联系|名单", "党费")
 _LEAVE = _Matter("批|同意|证明|票|出发|缺勤|缺席|等着|看一?下", "假")
-_VERIFYING = _Matter("验|看|办|材料|缺|销号|结果", "[0-9]号")
-_MORE_TIME = _Matter("批|定|结果|理由|同意|答复|汇总", "[0-9]号")
-_PROBLEMS = _Matter(
-    "改|弄|交|签|补|完|换|牵头|负责|报|催|拍|本子|记录|排个?版|落实|解决|进展", "[0-9]号(?![之以]?前)"
-)
+_VERIFYING = _Matter("验|看|办|材料|缺|销号|结果", _ITS_NUMBER)
+_MORE_TIME = _Matter("批|定|结果|理由|同意|答复|汇总", _ITS_NUMBER)
+_PROBLEMS = _Matter("改|弄|交|签|补|完|换|牵头|负责|报|催|拍|本子|记录|排个?版|落实|解决|进展", _ITS_NUMBER)
 _MEETING = _Matter(
     "到|带|准备|列席|记录|会上|参加|主持|领学|发言|位[子置]|排庭|汇报|来不了|去不了",
     "[委大组活]会|学习|党[课日]",
 )
 
 
-def what_it_is_about(word: WordToOne, question: Reading, asked: str, answer: Said) -> str:
-    """Empty where his words name it, have turned to something else, or the question was of nothing that could be meant."""
+def what_it_is_about(word: WordToOne, question: Reading, asked: Said, answer: Said, *, is_last: bool) -> str:
+    """Empty where his words name it, or have turned to something else. `is_last`: nothing has been said since the answer."""
     found = next(_matters(question, asked, answer), None)
-    return _if_it_goes_on(word, *found) if found else ""
+    return _if_it_goes_on(word, *found, is_last=is_last) if found else ""
 
 
 def of_his_leave(word: WordToOne) -> str:
     """Of a word for the one who, as he has just been told, is to approve it."""
-    return _if_it_goes_on(word, "我的请假", _LEAVE)
+    return _if_it_goes_on(word, "我的请假", _LEAVE, is_last=True)
 
 
-def _if_it_goes_on(word: WordToOne, name: str, matter: _Matter) -> str:
-    if _TURNS_AWAY.search("，".join((*word.story, word.words))) or re.search(matter.names, word.in_full()):
+def _if_it_goes_on(word: WordToOne, name: str, matter: _Matter, *, is_last: bool) -> str:
+    told = word.in_full()
+    if _TURNS_AWAY.search("，".join((*word.story, word.words))) or re.search(matter.names, told):
         return ""
-    others = (one for one in (_DUES, _LEAVE, _MEETING) if one is not matter)
-    if any(re.search(one.names, word.words) for one in others):
+    if any(re.search(one.names, told) for one in (_DUES, _LEAVE, _MEETING) if one is not matter):
         return ""
-    return name if word.only_urges or re.search(f"{_GOES_ON}|{matter.verbs}", word.words) else ""
+    goes_on = word.only_urges or re.search(f"{_GOES_ON}|{matter.verbs}", told)
+    return name if goes_on or (is_last and not _STANDS_ALONE.search(told)) else ""
 
 
-def _matters(question: Reading, asked: str, answer: Said) -> Iterator[tuple[str, _Matter]]:
-    slots, shown = question.slots, without_examples(answer.source)
-    if "党费" in asked:
-        month = int(slots["period"]["from"][5:7]) if "period" in slots else answer.today.month
-        is_one_month = "period" not in slots or slots["period"]["from"][:7] == slots["period"]["to"][:7]
-        yield f"{month}月党费" if is_one_month else "党费", _DUES
-    if _OF_A_LEAVE.search(asked):
-        whose = (
-            "我的" if question.intent is Intent.QUERY_OWN else f"{slots['name']}的" if "name" in slots else ""
-        )
-        yield f"{whose}请假" if whose else "请假的审批", _LEAVE
-    if "延期" in asked:
+def _matters(question: Reading, asked: Said, answer: Said) -> Iterator[tuple[str, _Matter]]:
+    slots, shown, words = question.slots, without_examples(answer.source), asked.words
+    if "党费" in words:
+        first, last = (str(slots.get("period", {}).get(end, answer.today))[:7] for end in ("from", "to"))
+        yield f"{int(first[5:])}月党费" if first == last else "党费", _DUES
+    if _OF_A_LEAVE.search(words):
+        whose = "我" if question.intent is Intent.QUERY_OWN else slots.get("name")
+        yield f"{whose}的请假" if whose else "请假的审批", _LEAVE
+    if "延期" in words:
         yield f"{_problems(shown)}的延期申请", _MORE_TIME
+    if "验" in words or (question.intent is Intent.QUERY_ITEMS and "待验收" in shown.partition("\n")[0]):
+        yield f"{_problems(shown)}的验收", _VERIFYING
     if question.intent is Intent.QUERY_ITEMS:
-        are_handed_in = slots.get("state") == "submitted" or "待验收" in shown.partition("\n")[0]
-        yield (
-            (f"{_problems(shown)}的验收", _VERIFYING)
-            if are_handed_in
-            else (f"{_problems(shown)}的整改", _PROBLEMS)
-        )
-    if question.intent is Intent.QUERY_CALENDAR:
-        yield _the_meeting(answer), _MEETING
+        yield f"{_problems(shown)}的整改", _PROBLEMS
+    if question.intent is Intent.QUERY_CALENDAR or _ARE_TO_COME in shown:
+        yield _the_meeting(asked, answer), _MEETING
 
 
 def _problems(shown: str) -> str:
@@ -93,10 +92,10 @@ def _problems(shown: str) -> str:
 _ON_ITS_DAY = phrase(f"(?m)^({DAY})[^\n]*?({EVENT})")
 
 
-def _the_meeting(answer: Said) -> str:
-    """Where the answer lists only one."""
-    listed = _ON_ITS_DAY.findall(answer.text)
-    if len(listed) != 1:
-        return ""
-    day, name = (answer.marks.plain(one).partition("（")[0] for one in listed[0])
-    return f"{day}{name}"
+def _the_meeting(asked: Said, answer: Said) -> str:
+    """The first of the kind that he has named, else the only one."""
+    kind, listed = asked.event_code(), _ON_ITS_DAY.findall(answer.text)
+    listed = [one for one in listed if answer.part(one[1]).event_code() == kind][:1] if kind else listed
+    return (
+        "".join(answer.marks.plain(one).partition("（")[0] for one in listed[0]) if len(listed) == 1 else ""
+    )

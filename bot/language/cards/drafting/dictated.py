@@ -7,16 +7,17 @@ LONGEST, A_SENTENCE = 200, 6
 MAY_BE_DICTATED = phrase('[：:“「"『]')
 _IN_QUOTES = phrase('(?P<head>[^“"：]*)：? ?[“"](?P<words>.+)[”"](?P<tail>[^“”"]{0,14})')
 _BEHIND_A_COLON = phrase("(?P<head>[^“”：]+)： ?(?P<words>.+)(?P<tail>)")
-_IS_THE_WORDING = phrase(
-    "(?:[写发改换说记念编讲][成为作了吧啊哈]*|[发写说用]这[个句样]|这[么样][写发说]|一[遍下][吧啊哈]?|原[话文]|[个俩]字|(?:话|的|容|思|该|确|意|文)[是为]|应[为是]|如下|内容|措辞)[，。 ]*$"
+_OF_THE_WORDING = phrase(
+    "[写发改换说讲念编]|重来|正文|原[话文]|意思|听好|我的|[个俩]字|内容|措辞|口述|完整|应[为是]|如下|礼貌|正式|客气"
 )
-_IS_MEANT_SO = phrase("[就照按]?[发写用]这|这[么样][发写说]|一个?字")
+_CLOSES = phrase("(?:[。， ]+(?:就这[些样]|发吧|发出去|其[他余]不[动变]))+$")
 _IS_OF_A_PART = phrase(
     "(?<!不要)(?<!别)(?<!不用)[加添](?![工班])|补(?:上|充|一?[句个条])|[前后][面边头]|开头|[结末]尾|落款|称呼|(?:最后|[那半]一?句|第.[句条段])[^，。 ]{0,6}$|去掉|把[^，。 ]+[改换]"
     "|(?:时间|时限|期限|日期|地点|标题|主题|理由|备注|附言|名单|对象|范围|电话)[^，。 ]{0,4}$"
 )
+_ALL_OF_IT = phrase("(?:整[句个段条]|全部)[^，。]*$")
 _IS_ANOTHER_MATTER = phrase(
-    "(?:告诉|通知|转告|提醒|[跟给和向])[^，。 ]{0,8}$|另外|顺便|再[发写]|再来|还有|对了|他回|[他她]说"
+    "(?:告诉|通知|转告|提醒|[跟给和向])[^，。 ]{0,8}$|问题$|措施$|另外|顺便|再[发写]|再来|还有|对了|他回|[他她]说"
 )
 _BEFORE_ITS_VERB = phrase("([^，。 ]{2,}?)[就要]?(?:[改换写][成为作]|应[为是])[，。 ]*$")
 
@@ -26,10 +27,13 @@ def dictated(message: str, before: str) -> str:
     found = _IN_QUOTES.fullmatch(message) or _BEHIND_A_COLON.fullmatch(message)
     if found is None or len(message) > LONGEST:
         return ""
-    head, words, tail = found["head"], found["words"].strip("。 "), found["tail"]
-    if not (_IS_THE_WORDING.search(head) or (not head and _IS_MEANT_SO.search(tail))):
+    head, words, tail = found["head"], _CLOSES.sub("", found["words"].strip("。 ")), found["tail"]
+    is_a_sentence = f"“{words}" in message and "，" in words and bool(head or tail)
+    if not (is_a_sentence or _OF_THE_WORDING.search(head + tail)):
         return ""
-    if _IS_OF_A_PART.search(f"{head}，{tail}".strip("，")) or _IS_ANOTHER_MATTER.search(head):
+    if (
+        _IS_OF_A_PART.search(f"{head}，{tail}".strip("，")) and not _ALL_OF_IT.search(head)
+    ) or _IS_ANOTHER_MATTER.search(head):
         return ""
     names_a_part = (part := _BEFORE_ITS_VERB.search(head)) is not None and part[1][-2:] in before
     is_short = len(words) < min(A_SENTENCE, len(before)) or 2 * len(words) < len(before)
