@@ -12,8 +12,9 @@ from bot.chat import Reply
 from bot.conversation import outcomes, waiting
 from bot.conversation.handling import Unwanted, together
 from bot.conversation.hearing import MustWrite
+from bot.conversation.its_stages import STEPS
 from bot.conversation.router import Message
-from bot.conversation.second_try import Instead, Tried, card_of, or_another_card, tried
+from bot.conversation.second_try import SecondTry, Tried, or_another_card, or_rather, tried
 from bot.domain.activity import Activity
 from bot.language.context import how_it_went
 from bot.language.intents import SAID, Intent, Reading
@@ -24,6 +25,7 @@ from bot.language.pasted.with_agenda import (
     added,
     has_the_words,
     is_as_good,
+    is_its_meeting,
     is_one_meeting,
     onto,
     told_with_it,
@@ -70,10 +72,18 @@ def _with_its_meeting(
     with suppress(Unwanted), work.savepoint():
         frame, waits = tried(message, partial(alone, agenda.frame), work), waiting.current(message, work)
         raise Unwanted
-    if frame.wrote or frame.is_poor or waits is None or waits == before or not is_one_meeting(frame.waits):
+    if (
+        frame.wrote
+        or frame.is_poor
+        or waits is None
+        or waits == before
+        or not is_its_meeting(frame.waits, agenda)
+    ):
         return usual()
+    if waits.shown and not how_it_went.is_only_a_card(frame.reply.text):
+        return usual()  # he has asked something, too
     (meeting,) = frame.waits
-    slots = {**meeting.slots, SAID: message.text}
+    slots = {name: one for name, one in meeting.slots.items() if name != STEPS} | {SAID: message.text}
     if agenda.may_be_its_topic and slots.get("topic", "") not in agenda.frame:
         slots = {**slots, "topic": "", "more_topics": []}  # it was the one that had been announced
     is_held = meeting.intent is Intent.LOG_MEETING
@@ -81,23 +91,34 @@ def _with_its_meeting(
         meeting.intent, {**slots, **onto(slots, agenda, message.roster.all_names, is_held=is_held)}
     )
 
-    def rather(first: Tried) -> Instead | None:
-        is_that_one = not first.wrote and [one.intent for one in first.waits] == [meeting.intent]
-        is_shown = is_that_one and how_it_went.is_a_card(first.reply.text)
-        if is_shown and is_as_good(first.waits[0].slots, meeting.slots, first.reply.text, agenda):
-            return None
-        return card_of(replace(message, text=agenda.frame), [whole], work)
+    plans: list[Reading] = []
 
-    if waits.shown:
-        return or_another_card(message, usual, rather, work)
-    with suppress(Unwanted), work.savepoint():
-        first = tried(message, usual, work)
-        if not first.wrote and is_one_meeting(first.waits) and first.waits[0].intent is meeting.intent:
-            return first.reply
-        raise Unwanted
-    asked = alone(agenda.frame)  # for what the meeting still lacks
-    work.pending.put(replace(waits, readings=[{"intent": whole.intent.value, "slots": dict(whole.slots)}]))
-    return asked
+    def is_needed(first: Tried) -> bool:
+        shown, its_own = first.reply.text, first.waits[:1]
+        if first.wrote or not how_it_went.is_a_card(shown):
+            return agenda.is_announced or first.is_poor
+        is_that_one = is_one_meeting(its_own) and its_own[0].intent is meeting.intent
+        if len(first.waits) == 1 and not is_that_one:
+            return agenda.is_announced and not has_the_words([shown], agenda)
+        if is_that_one and agenda.has_decided and its_own[0].slots.get("event") == slots.get("event"):
+            plans.extend(one for one in first.waits[1:] if one.intent is Intent.PLAN_MEETING and is_held)
+        if first.waits[1:]:
+            return agenda.is_announced
+        return bool(waits.shown) and not is_as_good(its_own[0].slots, meeting.slots, shown, agenda)
+
+    def card() -> Reply:
+        """A meeting that it has decided on is offered as a plan, too."""
+        return together(replace(message, text=agenda.frame), [whole, *plans], work)
+
+    def asked_for_the_rest() -> Reply:
+        asked = alone(agenda.frame)
+        work.pending.put(
+            replace(waits, readings=[{"intent": whole.intent.value, "slots": dict(whole.slots)}])
+        )
+        return asked
+
+    second = SecondTry(is_needed, card if waits.shown else asked_for_the_rest)
+    return or_rather(message, usual, [second], work)
 
 
 def _more(message: Message, agenda: Agenda, said: Said, work: Work) -> Reading | None:

@@ -107,11 +107,13 @@ def _rather(message: Message, word: WordToOne, about: str, usual: Tried) -> list
     others = [one for one in usual.waits if one.intent not in _NO_MATTERS_OF_THEIR_OWN]
     if usual.wrote or usual.is_refused or (others and how_it_went.is_a_card(usual.reply.text)):
         return []
+    if len(usual.waits) > 1 or how_it_went.answers_before_its_card(usual.reply.text):
+        return []
     as_read = next((one for one in usual.waits if WORDS in one.slots), None)
     if as_read is None and not _is_his_to_say(message, word, about, usual):
         return []
     read = as_read.slots[WORDS] if as_read else ""
-    if as_read is not None and (as_read.slots.get("names") != names or read.startswith(_ABOUT)):
+    if as_read is not None and (as_read.slots.get("names") != names or word.is_as_well_said(read)):
         return []
     words = word.in_full(read) or (_PLEASE_SEE_TO_IT if about and word.how == "urges" else "")
     words = f"{_ABOUT}{about}，{words}" if about and words else words

@@ -183,3 +183,8 @@ def has_logged_a_service(shown: str) -> bool:
 def leaves_a_matter_open(shown: str) -> bool:
     """Of several, one is to be said again by itself."""
     return "请接着单独说一遍" in shown
+
+
+def answers_before_its_card(shown: str) -> bool:
+    """The message had another matter, and that has been seen to."""
+    return is_a_card(shown) and not shown.startswith(("【请确认】", "还没有办"))

@@ -14,6 +14,7 @@ from bot.language.phrase import phrase
 MOST_PROBLEMS = 4
 _GOES_ON = "[这那](?:[两三四五几俩]?[个件条项]|事|天)|抓紧|尽快|赶紧|务必|最迟|到期|截止|麻溜|动静|就等|快点|[天号午周班一二三四五]之?前"
 _OF_A_LEAVE = phrase("(?<![放休寒暑])假(?![如期])")
+_OF_A_PROBLEM = phrase("号问题|整改|验收|延期|销号")
 _ITS_TEXT = phrase("^[^\n]*?\\d+号“([^”]+)”")
 _ARE_TO_COME = "本支部的安排："
 _STANDS_ALONE = phrase(
@@ -59,6 +60,8 @@ def _if_it_goes_on(word: WordToOne, name: str, matter: _Matter, *, is_last: bool
     if _TURNS_AWAY.search("，".join((*word.story, word.words))) or re.search(matter.names, told):
         return ""
     if any(re.search(one.names, told) for one in (_DUES, _LEAVE, _MEETING) if one is not matter):
+        return ""
+    if matter in (_DUES, _LEAVE, _MEETING) and _OF_A_PROBLEM.search(told):
         return ""
     goes_on = word.only_urges or re.search(f"{_GOES_ON}|{matter.verbs}", told)
     return name if goes_on or (is_last and not _STANDS_ALONE.search(told)) else ""

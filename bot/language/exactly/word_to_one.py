@@ -43,6 +43,8 @@ _ONLY_URGES = phrase(
     f"抓紧|赶[紧快]|尽[快早]|快点|麻溜的?|[让叫请][他她您]|[办看弄]|一?下|点|[{PAUSES}吧啊哈呗]"
 )
 _BY_HIM = phrase("(?:(?<=[由等请让叫])|(?<=麻烦|[转交发]给|给过))[他她](?![们俩])")
+_OF_ANOTHER = phrase("[他她]")
+_BEGINS_WITH_ITS_POINT = phrase("我想[找约]您|[^，]+？")
 _BY_HIS_NAME = phrase(f"(?<=[在给让由定放]){HIM}(?:同志)?")
 
 
@@ -54,18 +56,25 @@ class WordToOne:
     how: str
     story: tuple[str, ...]
     words: str
+    is_to_the_letter: bool
 
     @property
     def only_urges(self) -> bool:
         return len(_ONLY_URGES.sub("", self.words)) < SHORTEST - 1
 
+    def is_as_well_said(self, read: str) -> bool:
+        """In words of ours, which name their matter."""
+        return read.startswith("关于") or (read.startswith("请交") and len(self.words) <= 2 * SHORTEST)
+
     def in_full(self, as_read: str = "") -> str:
         """With as much of the story as is needed. A last clause that was left out `as_read` is not put back."""
         if not self.words:
-            told = (one for one in self.story if not _IS_ONLY_A_SIGH.search(one) and len(one) > SHORTEST)
+            told = (one for one in self.story if not _IS_ONLY_A_SIGH.search(one) and len(one) > 1)
             return "，".join(_spoken_to(one) for one in told if HIM not in _spoken_to(one)) * (
                 self.how == "tells"
             )
+        if as_read and (self.is_to_the_letter or _BEGINS_WITH_ITS_POINT.match(as_read)):
+            return as_read
         words = _spoken_to(self.words)
         before, start, rest = as_read.rpartition(words.removeprefix("请您")[:SHORTEST])
         head, read, tail = words.partition(start + rest) if start else ("", "", "")
@@ -76,7 +85,8 @@ class WordToOne:
         story = [
             _spoken_to(one) for one in self.story if not start or one[-SHORTEST:] in before or HIM in one
         ]
-        about = [one for one in story if _tells_of_it(one, is_needed=not stands_alone)]
+        is_of_another = bool(start) and _OF_ANOTHER.search(words) is not None  # the story tells who that is
+        about = [one for one in story if is_of_another or _tells_of_it(one, is_needed=not stands_alone)]
         is_polite = self.how != "has" or words.startswith(("请", "麻烦"))
         return "，".join([*about, words if is_polite else f"请您{words}"]).strip(_EDGES)
 
@@ -95,7 +105,7 @@ def word_to_one(said: Said) -> WordToOne | None:
     until = next((at for at, one in enumerate(clauses) if at and is_said_to_us(one)), len(clauses))
     words = "".join(one for one in clauses[:until] if not is_said_to_us(one))
     story = (one.strip(PAUSES) for one in _CLAUSE.findall(without_asides(order.before)))
-    return WordToOne(order.whom, order.how, tuple(story), words.strip(_EDGES))
+    return WordToOne(order.whom, order.how, tuple(story), words.strip(_EDGES), "：" in said.words)
 
 
 def _tells_of_it(clause: str, *, is_needed: bool) -> bool:
@@ -109,4 +119,4 @@ def _tells_of_it(clause: str, *, is_needed: bool) -> bool:
 
 def _spoken_to(words: str) -> str:
     words = _BY_HIS_NAME.sub("您", words.removeprefix("说").replace("喊他", "让他"))
-    return to_him(_BY_HIM.sub("您", words))
+    return _BY_HIM.sub("您", to_him(words))

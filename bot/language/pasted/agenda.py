@@ -24,16 +24,25 @@ _KINDS = {"decides": RESOLUTION, "agrees": RESOLUTION, "stresses": POINT}
 
 @dataclass(slots=True)
 class Agenda:
-    """`frame`: all that is neither. `is_added`: it is said to be one more; `is_certain`: no word of it may be meant otherwise."""
+    """`frame`: all that is neither. `is_added`: it is said to be one more.
+
+    `is_announced`: a word leads to it, and not only its ending tells; `is_certain`: one that can mean nothing else.
+    """
 
     frame: str = ""
     told: dict[str, list[str]] = field(default_factory=lambda: {TOPIC: [], POINT: [], RESOLUTION: []})
     is_added: bool = False
+    is_announced: bool = False
     is_certain: bool = False
+    is_past: bool = False
 
     @property
     def may_be_its_topic(self) -> bool:
         return bool(self.told[TOPIC])
+
+    @property
+    def has_decided(self) -> bool:
+        return bool(self.told[RESOLUTION])
 
     @property
     def may_take_its_place(self) -> bool:
@@ -56,6 +65,10 @@ def agenda_of(text: str, marked: Callable[[str], Said], *, is_in_hand: bool = Fa
     for clause, pause in clauses:
         taker.take(clause, pause)
     taker.found.frame = taker.found.frame.strip("，。；： ")
+    if words.A_LIST_OF_MATTERS.search(taker.found.frame) or any(
+        map(words.IS_SAID_TO_US.search, taker.found.all_of_it)
+    ):
+        return None
     return taker.found if taker.found.all_of_it else None
 
 
@@ -115,6 +128,8 @@ class _Taker:
         self.kind, self.is_empty = _KINDS.get(way, TOPIC), True
         self.is_listing = goes_on or way == "heading" or bool(opening["numbered"])
         self.found.is_added |= words.ONE_MORE_OF_THEM.search(opening["lead"]) is not None
+        self.found.is_announced = True
+        self.found.is_past |= "了" in opening[0].removeprefix("对了")
         self.found.is_certain |= way in ("heading", "decides", "deals")
         self._keep(rest, pause, verb=opening[way] if is_part_of_it or way == "agrees" else "")
         return True
@@ -157,14 +172,17 @@ class _Taker:
         rest = clause[joins.end() :] if joins else clause
         is_numbered = joins is not None and bool(joins["numbered"])
         is_promised = self.is_empty or (bool(self.kind) and (is_numbered or self.is_in_a_row))
+        is_promised |= self.kind == RESOLUTION and said.names_a_day() and said.event() is not None
         if not self.has_a_meeting or _SOMEBODY_SPEAKS.match(said.text):
             return False
         if not is_promised and (words.TO_US.search(rest) or self._is_of_the_meeting(rest)):
             return False
         is_listed = is_promised or is_numbered or (self.kind and joins) or self.kind == RESOLUTION
         may_be = self.is_listing and not words.IS_NO_SUBJECT.search(rest)
-        if not (is_listed or may_be or words.IS_A_SUBJECT.fullmatch(rest)):
+        is_bare = (bool(self.kind) or not joins) and words.IS_A_SUBJECT.fullmatch(rest)
+        if not (is_listed or may_be or is_bare):
             return False
+        self.found.is_announced |= is_numbered
         self.kind = self.kind or TOPIC
         self._keep(rest, pause)
         return True
@@ -173,9 +191,11 @@ class _Taker:
         """Up to where, without a pause, the agenda begins."""
         for within in words.OPENING_WITHIN.finditer(_hidden(clause)):
             head = clause[: within.start()]
-            if self.has_a_meeting or self.marked(head).event():
+            said = self.marked(head)
+            if self.has_a_meeting or said.event():
                 frame, has_a_meeting = self.found.frame, self.has_a_meeting
-                self._to_the_frame(head, "，")
+                who = words.WHO_DID_IT.search(said.text)  # 我传达了…: he has not chaired it for that
+                self._to_the_frame(head.removesuffix(said.marks.plain(who[0])) if who else head, "，")
                 if self._as_opened(clause[within.start() :], pause):
                     return
                 self.found.frame, self.has_a_meeting = frame, has_a_meeting
@@ -195,7 +215,7 @@ class _Taker:
         self.is_in_a_row = re.fullmatch(NAME, self.marked(own).text) is not None
         if self.is_in_a_row:
             self.begun += f"{own}、"
-        elif len(own) >= A_WORD:
+        elif len(own) >= A_WORD and not words.ONLY_COUNTS.fullmatch(own):
             self.found.told[self.kind].append(self.begun + verb.removesuffix("了") + own)
             self.is_empty, self.begun = False, ""
         if rest[end:]:
@@ -204,7 +224,8 @@ class _Taker:
     def _where_it_ends(self, rest: str) -> int:
         said = self.marked(rest)
         came = words.WHO_CAME_WITHIN.search(said.text, A_WORD) if self.kind == TOPIC else None
-        another = words.ANOTHER_WITHIN.search(_hidden(rest))
+        room = words.ITS_ROOM.search(rest) if self.kind == TOPIC else None
+        another = words.ANOTHER_WITHIN.search(_hidden(rest)) or room
         ends = (another.start() if another else -1, rest.find(said.marks.plain(came[0])) if came else -1)
         return min((one for one in ends if one > 0), default=len(rest))
 

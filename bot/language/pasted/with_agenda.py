@@ -5,7 +5,7 @@ from collections.abc import Collection, Mapping, Sequence
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.said import reading
 from bot.language.pasted.agenda import Agenda, agenda_of, only_leads_in
-from bot.language.pasted.agenda_words import POINT, RESOLUTION, SAYS_IT_IS_MORE, TOPIC
+from bot.language.pasted.agenda_words import ITS_VERB, POINT, RESOLUTION, SAYS_IT_IS_MORE, TOPIC
 from bot.language.pasted.reading import OF_A_CASE, Marked, Read
 from bot.language.phrase import phrase
 from bot.language.slots.resolving import LONGEST, kept
@@ -23,18 +23,23 @@ _OF_CRITICISM = ("org_life_meeting", "member_appraisal")
 _NOT_TO_BE_LOST = frozenset({"leave", "absent", "late", "yes", "notify", "note"})
 _ITS_OWN = ("event", "date", "due", "present", "to", "minutes")
 _IS_MORE_THAN_THAT = phrase(
-    "[？吗]|不对|[说打]错|算了|不是|[主议]题[^，。]{0,2}[改换]|通知|告诉|转告|提醒[我大]|问题：|发现|没有?(?:研究|讨论)"
+    "[？吗]|不对|[说打]错|算了|不是|[跟给向][^，。 ]{1,4}(?:，|$)|通知|告诉|转告|提醒[我大]|问题：|发现|没有?(?:研究|讨论)"
 )
 _PUTS_RIGHT = phrase(
     "[改换][成为]|不是|不对|错了|去掉|删|不要|不用|应[该为]|[？吗]|什么|啥|哪|没有?(?:研究|讨论)|^(?:确认|取消)"
 )
+_HAS_STAGES, _STAGES = "生活会", phrase("会前|谈了?心|征求|清单")
+_ANOTHER_TOPIC = phrase("[主议]题[^，。]{0,2}[改换]")
 _NO_WORDS = phrase("\\W")
 
 
 def told_with_it(text: str, marked: Marked) -> Agenda | None:
     """Of a message that tells of one meeting, and with it of its agenda."""
     agenda = agenda_of(clean(text), marked) if MAY_HAVE_AN_AGENDA.search(text) else None
-    return _if_it_may_be_kept(agenda) if agenda and not _IS_MORE_THAN_THAT.search(agenda.frame) else None
+    if agenda is None or _IS_MORE_THAN_THAT.search(agenda.frame) or _ANOTHER_TOPIC.search(text):
+        return None
+    tells_its_stages = _HAS_STAGES in agenda.frame and not agenda.is_certain and _STAGES.search(text)
+    return None if tells_its_stages else _if_it_may_be_kept(agenda)
 
 
 def added(text: str, marked: Marked) -> Agenda | None:
@@ -42,7 +47,7 @@ def added(text: str, marked: Marked) -> Agenda | None:
     words = clean(text)
     may_be = _MAY_ADD_TO_IT.search(words) and not _PUTS_RIGHT.search(words)
     agenda = agenda_of(words, marked, is_in_hand=True) if may_be else None
-    if agenda is None or not only_leads_in(marked(agenda.frame)):
+    if agenda is None or not agenda.is_announced or not only_leads_in(marked(agenda.frame)):
         return None
     agenda.is_added |= SAYS_IT_IS_MORE.search(agenda.frame) is not None
     return _if_it_may_be_kept(agenda)
@@ -61,9 +66,16 @@ def read_without_it(
     agenda = None if is_plain else told_with_it(text, marked)
     frame = read(agenda.frame) if agenda else usual
     is_a_guess = frame.asked is not None and any(one.readings for one in frame.asked.choices)
-    if agenda is None or is_a_guess or not is_one_meeting(frame.readings):
+    if agenda is None or is_a_guess or not is_its_meeting(frame.readings, agenda):
         return usual
     (meeting,) = frame.readings
+    first, *others = usual.readings
+    if (
+        first.slots.get("event") == meeting.slots.get("event")
+        and first.intent is Intent.LOG_MEETING
+        and {one.intent for one in others} == {Intent.PLAN_MEETING}
+    ):
+        return usual  # it has decided on them
     is_party_work = meeting.intent is Intent.LOG_MEETING and PARTY_WORK.search(text) is not None
     words = reading(meeting.intent, topic="；".join(_topics(agenda, names)), party_work=is_party_work or None)
     return Understanding((Reading(meeting.intent, {**meeting.slots, **words.slots}),), frame.asked)
@@ -73,17 +85,25 @@ def is_one_meeting(readings: Sequence[Reading]) -> bool:
     return len(readings) == 1 and readings[0].intent in _MEETINGS
 
 
+def is_its_meeting(readings: Sequence[Reading], agenda: Agenda) -> bool:
+    """研究了… is of none that is still to come."""
+    return is_one_meeting(readings) and (readings[0].intent is Intent.LOG_MEETING or not agenda.is_past)
+
+
 def is_as_good(usual: Slots, frame: Slots, shown: str, agenda: Agenda) -> bool:
     """It is `shown` with all the words and the same facts; or it has a fact that the frame has lost."""
-    same = all(usual.get(name) == frame.get(name) for name in _ITS_OWN)
-    return not _NOT_TO_BE_LOST.isdisjoint(usual.keys() - frame.keys()) or (
-        same and has_the_words([shown], agenda)
-    )
+    has_more = not _NOT_TO_BE_LOST.isdisjoint(usual.keys() - frame.keys())
+    return has_more or (is_the_same(usual, frame) and has_the_words([shown], agenda))
+
+
+def is_the_same(usual: Slots, frame: Slots) -> bool:
+    return all(usual.get(name) == frame.get(name) for name in _ITS_OWN)
 
 
 def has_the_words(texts: Sequence[str], agenda: Agenda) -> bool:
     there = _NO_WORDS.sub("", "".join(texts))
-    return all(_NO_WORDS.sub("", one) in there for one in agenda.all_of_it)
+    slack = 0 if agenda.is_announced else 2  # it may begin with a verb that we do not know
+    return all(_NO_WORDS.sub("", ITS_VERB.sub("", one))[slack:] in there for one in agenda.all_of_it)
 
 
 def onto(slots: Slots, agenda: Agenda, names: Collection[str], *, is_held: bool) -> Slots:

@@ -25,7 +25,7 @@ _WAYS = (
         f"(?:{_BEGINS}|(?<={EVENT})){_WHEN}(?:(?P<only>就|只有)|是|有)?{_LIST}{_SO_MANY}{_WHEN}(?P<too>也)?(?:都|全|均|其实|是)*{_CAME}{_ENDS}"
     ),
     phrase(
-        f"(?:{_BEGINS}|(?<={EVENT}))(?:{DAY}|这次|实际)?(?:参[加会]|到[会场]|出席|与会|[到来]了?(?=的))(?:的?(?:人员?|同志|党员)|的)?(?P<label>[有是：]+ ?|(?<=[人员]) ?){_AFTER_ITS_LABEL}{_SO_MANY}{_ENDS}"
+        f"(?:{_BEGINS}|(?<={EVENT}))(?:{DAY}|这次|实际)?(?:参[加会]|到[会场]|出席|与会|[到来]了?(?=的))(?:的?(?:人员?|同志|党员)|的)?(?P<label>[有是：]+ ?|(?<=[人员]) ?|(?<=[会席加]) ?(?={NAME}.?{NAME}.?{NAME})){_AFTER_ITS_LABEL}{_SO_MANY}{_ENDS}"
     ),
     phrase(f"{_BEGINS}{_WHEN}{_LIST}{_SO_MANY}{_WHEN}(?:一[起块]儿?)?(?:开了?|碰头开了)个?(?={EVENT})"),
     phrase(
