@@ -11,7 +11,7 @@ from bot.chat import Reply
 from bot.conversation.completing import IN_ITS_PLACE, made_before
 from bot.conversation.one_of_them import UNEVEN
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
-from bot.conversation.service_told import its_topic, went_with_them, went_without_him
+from bot.conversation.service_told import went_with_them, went_without_him
 from bot.domain import permissions
 from bot.domain.activity import Training
 from bot.domain.ledger import PLEDGE_STEP_NAMES, SERVICE_NAMES, Pledge, PledgeStep, Service, ServiceKind
@@ -62,7 +62,7 @@ def _service(message: Message, work: Work, on: date, kind: ServiceKind) -> Reply
         kind,
         tuple(names(_participants(message, on))),
         _hours(message),
-        its_topic(message),
+        str(message.slots.get("topic", "")),
         message.says(Cue.FOR_THE_PUBLIC) or PUBLIC in message.slots,
     )
     before = made_before(message, work)

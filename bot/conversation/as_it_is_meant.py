@@ -19,7 +19,7 @@ from bot.language.context.talk_of_others import as_it_was_held
 from bot.language.context.verdicts import reason, term_instead
 from bot.language.context.wavering import is_denied, only_makes_sure
 from bot.language.exactly.its_note import as_a_reason, as_it_is_kept
-from bot.language.exactly.its_topic import what_it_names, with_what_was_done
+from bot.language.exactly.its_topic import what_it_names, what_it_was_for, with_what_was_done
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import SAID, SHOWN_FIRST, Intent
 from bot.language.marking.marks import DAY
@@ -67,6 +67,11 @@ def as_it_is_meant(message: Message) -> Message:
     if message.confirmed or message.tap is not None:
         return message
     message = message if message.answers else _with_its_own_words(message)
+    if message.intent is Intent.LOG_ACTIVITY and "topic" in message.slots:
+        topic = what_it_was_for(
+            message.reader.marked(message.said, message.sender, message.at), message.slots["topic"]
+        )
+        message = replace(message, slots=reading(message.intent, **{**message.slots, "topic": topic}).slots)
     if (
         message.intent in (Intent.LEAVE, Intent.LOG_STUDY)
         and message.alone

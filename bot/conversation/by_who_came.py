@@ -18,6 +18,7 @@ from bot.language.intents import (
     Understanding,
     Waiting,
 )
+from bot.language.marking.away import reason
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NUMBER
 from bot.language.marking.said import Said
@@ -38,7 +39,10 @@ def as_reported(message: Message, found: Understanding) -> Understanding:
 
 
 def with_their_own_reasons(message: Message, found: Understanding, work: Work) -> Understanding:
-    """李婧、孙涛（开庭）: the bracket may be of the last alone, and is where she has given another reason herself."""
+    """李婧、孙涛（开庭）: the bracket may be of the last alone, and is where she has given another reason herself.
+
+    Her own reason also holds against one that is only guessed.
+    """
     (told, *others) = found.readings or (Reading(Intent.OTHER),)
     away = told.slots.get("leave")
     if (
@@ -50,7 +54,9 @@ def with_their_own_reasons(message: Message, found: Understanding, work: Work) -
         return found
     on, by = date.fromisoformat(told.slots["date"]), message.sender
     own: dict[str, str] = {}
-    for name in before_a_bracket(message.reader.marked(message.text, by, message.at)):
+    said = message.reader.marked(message.text, by, message.at)
+    guessed = [one["name"] for one in away if "reason" in one] if reason(said.words) is None else []
+    for name in (*before_a_bracket(said), *guessed):
         person = message.roster.member_named(by.branch, name, on)
         filed = leave.standing(work, person, on, on) if person else []
         if why := next((one.reason for one in filed if one.reason), None):

@@ -194,6 +194,8 @@ def _to_remind(message: Message, last: Reading, now: Reading) -> Slots:
         return {}
     if what is not None and now.slots.get("what") not in ("event", what):
         return {}
+    if what is None and now.slots.get("what") == "dues" and "name" in last.slots:
+        return {}  # he was asked about for something else
     branch = last.slots.get("branch", ALL)
     if what is None and last.slots.get("branch") == ALL and not {"duty", "what"} & set(last.slots):
         return {"what": "branches", **_of(last, "event"), **_within(last)}  # 催下这23个

@@ -95,16 +95,26 @@ def _with_its_meeting(
 
     def is_needed(first: Tried) -> bool:
         shown, its_own = first.reply.text, first.waits[:1]
+        is_that_one = is_one_meeting(its_own) and its_own[0].intent is meeting.intent
+        if how_it_went.misses_a_name(shown):
+            return False
+        if not waits.shown:  # the frame lacks something, and may be of anything
+            is_asked_anyhow = is_that_one and not how_it_went.is_a_card(shown)
+            return (
+                agenda.is_announced
+                and not first.wrote
+                and (is_asked_anyhow or first.is_poor)
+                and "date" in slots
+            )
         if first.wrote or not how_it_went.is_a_card(shown):
             return agenda.is_announced or first.is_poor
-        is_that_one = is_one_meeting(its_own) and its_own[0].intent is meeting.intent
         if len(first.waits) == 1 and not is_that_one:
             return agenda.is_announced and not has_the_words([shown], agenda)
         if is_that_one and agenda.has_decided and its_own[0].slots.get("event") == slots.get("event"):
             plans.extend(one for one in first.waits[1:] if one.intent is Intent.PLAN_MEETING and is_held)
         if first.waits[1:]:
             return agenda.is_announced
-        return bool(waits.shown) and not is_as_good(its_own[0].slots, meeting.slots, shown, agenda)
+        return not is_as_good(its_own[0].slots, meeting.slots, shown, agenda)
 
     def card() -> Reply:
         """A meeting that it has decided on is offered as a plan, too."""

@@ -20,6 +20,7 @@ def is_of_something_else(
         all(is_whole_by_itself(said, alone, card) for card in waits.readings)
         or _is_of_another_problem(alone, said, waits)
         or _is_of_a_measure(said, waits)
+        or _wants_somebody(alone, waits)
         or _is_of_no_message(message, said, waits, shown_at)
     )
 
@@ -36,6 +37,12 @@ def _is_of_another_problem(alone: Understanding, said: Said, waits: Waiting) -> 
     )
     is_plain = alone.asked is None and not said.says(Cue.SLIPPED)
     return (both or is_another_step) and not others and is_another and is_plain
+
+
+def _wants_somebody(alone: Understanding, waits: Waiting) -> bool:
+    """想找书记聊聊, beside a reminder of his own."""
+    is_a_reminder = waits.readings[0].slots.get("what") == "remind_me"
+    return is_a_reminder and [one.slots.get("kind") for one in alone.readings] == ["human"]
 
 
 def _is_of_a_measure(said: Said, waits: Waiting) -> bool:

@@ -1,16 +1,10 @@
-"""A service as it is to stand in the books, without what was only told around it."""
+"""Whether he who tells of a service has taken part in it."""
 
 from collections.abc import Sequence
 
 from bot.conversation.router import Message
 from bot.language.marking.cues import Cue
-from bot.language.slots.service_words import ends_with_his_company, is_only_of_them, what_it_was_for
-
-
-def its_topic(message: Message) -> str:
-    """What has had its yes stays."""
-    topic = str(message.slots.get("topic", ""))
-    return topic if message.confirmed else what_it_was_for(topic, message.said)
+from bot.language.slots.service_words import ends_with_his_company, is_only_of_them
 
 
 def went_without_him(message: Message, names: Sequence[str]) -> bool:

@@ -12,9 +12,9 @@ from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, card_of, or_another_card
 from bot.conversation.spoken_of import shown_last
 from bot.domain.people import Person
-from bot.language.cards.drafting.dictated import MAY_BE_DICTATED, dictated
+from bot.language.cards.drafting.dictated import MAY_BE_DICTATED, dictated, speaks_of_words
 from bot.language.context import how_it_went, replies
-from bot.language.context.what_it_is_about import of_his_leave, what_it_is_about
+from bot.language.context.what_it_is_about import of_his_leave, what_it_is_about, without_it
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.exactly.as_ordered import OUR_MATTERS, left_over
 from bot.language.exactly.order_to_one import MAY_BE_ONE
@@ -45,7 +45,7 @@ def on_its_card(
         return usual()
     card = waiting.current(message, work)
     card = card if card is not None and card.expires_at > message.at else None
-    reworded = card and _as_dictated(card, typed)
+    reworded = card and _reworded(card, typed)
     may_be_a_change = card and (
         not card.shown or any(one["intent"] in _MAY_BE_REWORDED for one in card.readings)
     )
@@ -54,7 +54,7 @@ def on_its_card(
         raise MustWrite
     if card and reworded:
         work.pending.drop(card.address)
-        return together(message, [reworded], work)
+        return together(message, reworded, work)
     return (
         or_another_card(message, usual, lambda first: card_of(message, rather(first), work), work)
         if rather
@@ -62,17 +62,18 @@ def on_its_card(
     )
 
 
-def _as_dictated(card: Pending, typed: str) -> Reading | None:
-    """To a card of words that are to go out; of one of our reminders, for the one person that it names."""
+def _reworded(card: Pending, typed: str) -> list[Reading]:
+    """A card with other words to go out; of one of our reminders, for the one person that it names."""
     shown = waiting.waits(card).readings if card.shown else ()
-    if [one.intent for one in shown] != [Intent.NOTIFY]:
-        return None
-    slots = shown[0].slots
-    if WORDS not in slots and len(slots.get("names", ())) != 1:
-        return None
-    slots = slots if WORDS in slots else {TO: PASSED_ON, "names": slots["names"]}
-    words = dictated(clean(typed), slots.get(WORDS, ""))
-    return Reading(Intent.NOTIFY, {**slots, WORDS: words}) if words else None
+    told = [one for one in shown if one.intent is Intent.NOTIFY]
+    if len(told) != 1 or (WORDS not in told[0].slots and len(told[0].slots.get("names", ())) != 1):
+        return []
+    slots = told[0].slots if WORDS in told[0].slots else {TO: PASSED_ON, "names": told[0].slots["names"]}
+    before, text = slots.get(WORDS, ""), clean(typed)
+    words = dictated(text, before) or without_it(before, text)
+    if not words or (shown[1:] and not speaks_of_words(text)):
+        return []
+    return [Reading(Intent.NOTIFY, {**slots, WORDS: words}) if one is told[0] else one for one in shown]
 
 
 def _as_told(message: Message, work: Work) -> Callable[[Tried], list[Reading]] | None:
@@ -140,5 +141,10 @@ def _is_his_to_say(message: Message, word: WordToOne, about: str, usual: Tried) 
         return bool(about)
     if word.how == "urges":
         return bool(about) or is_poor
-    is_a_lookup = word.how == "tells" and not usual.waits and message.intent in last_question.QUESTIONS
+    is_a_lookup = (
+        word.how == "tells"
+        and not usual.waits
+        and message.intent in {*last_question.QUESTIONS, Intent.NOTIFY}
+        and not replies.has_sent(shown)
+    )
     return is_poor or (bool(word.words) and not word.only_urges and (bool(about) or is_a_lookup))

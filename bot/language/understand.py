@@ -42,7 +42,6 @@ from bot.language.marking.marks import MarkKind, Marks
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said
 from bot.language.pasted.reading import MAY_BE_PASTED, Pasted, as_pasted, without_what_it_decided
-from bot.language.pasted.with_agenda import read_without_it
 from bot.language.phrase import phrase
 from bot.language.plain_forms.headed_lists import with_their_heads_last
 from bot.language.plain_forms.in_parts import with_one_count
@@ -116,11 +115,7 @@ class Reader:
         A few words that name nobody mean the same from everybody in a like position: 签到 is read once, not 300 times.
         """
         paper = self.pasted(text, speaker, at, self._plainly)
-        if paper is not None:
-            return paper.understanding
-        usual, plainly = self._plainly(text, speaker, at), partial(self._plainly, speaker=speaker, at=at)
-        marked = partial(self.marked, speaker=speaker, at=at)
-        return read_without_it(text, usual, self._names, marked, plainly) if speaker.offices else usual
+        return paper.understanding if paper else self._plainly(text, speaker, at)
 
     def pasted(self, text: str, speaker: Person, at: datetime, read: ReadOf) -> Pasted | None:
         """A notice, minutes or a list, of somebody who keeps them."""

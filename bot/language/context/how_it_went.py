@@ -188,3 +188,7 @@ def leaves_a_matter_open(shown: str) -> bool:
 def answers_before_its_card(shown: str) -> bool:
     """The message had another matter, and that has been seen to."""
     return is_a_card(shown) and not shown.startswith(("【请确认】", "还没有办"))
+
+
+def misses_a_name(shown: str) -> bool:
+    return shown.startswith("名册里没有找到")

@@ -12,15 +12,20 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 MOST_PROBLEMS = 4
-_GOES_ON = "[这那](?:[两三四五几俩]?[个件条项]|事|天)|抓紧|尽快|赶紧|务必|最迟|到期|截止|麻溜|动静|就等|快点|[天号午周班一二三四五]之?前"
+_POINTS_AT_IT = phrase("[这那](?:[两三四五几俩]?[个件条项]|事|天)")
+_URGES = "抓紧|尽快|赶紧|务必|最迟|到期|截止|麻溜|动静|就等|快点|[天号午周班一二三四五]之?前"
+_AS_WE_PUT_IT = phrase("关于(?P<about>[^，]+)，(?P<words>.+)")
+_HAS_NOTHING_TO_DO_WITH_IT = phrase(
+    "[跟和与](?P<what>[^，。 ]{1,12}?)(?:没有?关系|无关)|不是(?:关于|说的?)(?P<other>[^，。 ]{1,12}?)(?:的事)?(?:[，。 ]|$)"
+)
 _OF_A_LEAVE = phrase("(?<![放休寒暑])假(?![如期])")
 _OF_A_PROBLEM = phrase("号问题|整改|验收|延期|销号")
 _ITS_TEXT = phrase("^[^\n]*?\\d+号“([^”]+)”")
 _ARE_TO_COME = "本支部的安排："
 _STANDS_ALONE = phrase(
-    "办公室|来一[趟下]|找我|电话|吃饭|开庭|庭审|案[子件卷]|判决|值班|快递|生日|谢谢|辛苦|下班"
+    "办公室|来一[趟下]|找我|电话|吃饭|开庭|庭审|案[子件卷]|判决|值班|快递|生日|谢谢|辛苦|转正|入党|志愿|心得|述职|培训|评优|报名|思想汇报"
 )
-"""Of the day's work, whatever has been asked."""
+"""Of the day's work or a matter of its own, whatever has been asked."""
 _TURNS_AWAY = phrase("另外|对了|顺便|还有.{0,2}事")
 
 
@@ -38,10 +43,7 @@ _LEAVE = _Matter("批|同意|证明|票|出发|缺勤|缺席|等着|看一?下",
 _VERIFYING = _Matter("验|看|办|材料|缺|销号|结果", _ITS_NUMBER)
 _MORE_TIME = _Matter("批|定|结果|理由|同意|答复|汇总", _ITS_NUMBER)
 _PROBLEMS = _Matter("改|弄|交|签|补|完|换|牵头|负责|报|催|拍|本子|记录|排个?版|落实|解决|进展", _ITS_NUMBER)
-_MEETING = _Matter(
-    "到|带|准备|列席|记录|会上|参加|主持|领学|发言|位[子置]|排庭|汇报|来不了|去不了",
-    "[委大组活]会|学习|党[课日]",
-)
+_MEETING = _Matter("", "[委大组活]会|学习|党[课日]")
 
 
 def what_it_is_about(word: WordToOne, question: Reading, asked: Said, answer: Said, *, is_last: bool) -> str:
@@ -63,8 +65,23 @@ def _if_it_goes_on(word: WordToOne, name: str, matter: _Matter, *, is_last: bool
         return ""
     if matter in (_DUES, _LEAVE, _MEETING) and _OF_A_PROBLEM.search(told):
         return ""
-    goes_on = word.only_urges or re.search(f"{_GOES_ON}|{matter.verbs}", told)
-    return name if goes_on or (is_last and not _STANDS_ALONE.search(told)) else ""
+    if word.only_urges or _POINTS_AT_IT.search(told):
+        return name
+    may_be = is_last or (matter.verbs and re.search(f"{_URGES}|{matter.verbs}", told))
+    return name if may_be and not _STANDS_ALONE.search(told) else ""
+
+
+def without_it(words: str, message: str) -> str:
+    """跟周五学习没关系: his words as they were before we had said what they are about; empty where he says something else."""
+    found = _AS_WE_PUT_IT.fullmatch(words)
+    denied = _HAS_NOTHING_TO_DO_WITH_IT.search(message)
+    return (
+        found["words"]
+        if found
+        and denied
+        and set(denied["what"] or denied["other"] or "") <= {*found["about"], *"这那个事儿"}
+        else ""
+    )
 
 
 def _matters(question: Reading, asked: Said, answer: Said) -> Iterator[tuple[str, _Matter]]:

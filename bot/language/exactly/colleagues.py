@@ -80,7 +80,7 @@ def what_they_owe(said: Said, read: Understanding) -> Understanding | None:
     names = [one.person.name for one in called if one.person and one.person.branch == said.speaker.branch]
     first, words = read.readings[0], said.marks.plain(asked["what"])
     doubted = read.asked is not None or read.sure is not Sure.QUITE
-    if _GIVES_A_TASK.search(words):
+    if _GIVES_A_TASK.search(words) or "我们支部" in words:
         return None
     if len(names) < len(called) or any(is_office(one.words) for one in called) or said.speaker.name in names:
         return None

@@ -11,6 +11,15 @@ _SMALL_WORDS = phrase(
     "(?<!求)是|[的了着过在有就都也还又再不没去来回给把被跟和一起每次点刚后可以忘记报补埋倒上下个半]|志愿|义务"
 )
 _IS_A_SENTENCE = phrase("(?<!自)[我你他她俺咱]|^[是被]|(?<!求)是(?:$|[真很])|太多|非要|叫去")
+_HAS_A_LABEL = phrase("主题|内容|题目|项目|《")
+_IS_TALK = phrase(
+    "^没(?!收)|没(?:[去来定]|参加)|不是|^[能算是]的话|^号|^第次|^志愿$|[顶替][他她]|都要|[上下]周|不知道|加.?分|算不算|^.{2,3}说$|^回来|自学"
+)
+_HALF_A_VERB = phrase("(?<=[区院村校口站])[去干搞做]$")
+_REST_OF_ITS_KIND = phrase("^愿服务")
+_SAID_TO_US = phrase(
+    "^(?:另外|还有|顺便)|(?:(?:[那就请先你您]|麻烦|[能算是]的话)*[帮给替]我?|[你您])?(?:登记?|记)(?:一?下|上|一笔)$"
+)
 _IS_CALLED_SO = "[《“]{0}|(?:主题|题目|内容)[是为：改成]+{0}"
 _IS_DONE = (
     "巡逻|讲解|引导|劝导|疏导|导诉|扫雪|铲雪|除雪|清扫|打扫|清理|保洁|捡垃圾|垃圾分类|分拣|搬运?|发放?(?=.{0,3}(?:传单|资料|宣传册))|宣传|宣讲|普法|咨询|调解"
@@ -33,6 +42,14 @@ def what_it_names(said: Said, topic: str) -> str:
 def _names_something(said: Said, words: str) -> bool:
     is_a_title = f"《{words}" in said.words or "《" in words
     return is_a_title or (len(_SMALL_WORDS.sub("", words)) >= A_WORD and not _IS_A_SENTENCE.search(words))
+
+
+def what_it_was_for(said: Said, topic: str) -> str:
+    """Of a service: empty where it is a stray clause, which would stand in the branch's books."""
+    if _HAS_A_LABEL.search(said.words):
+        return topic
+    topic = _SAID_TO_US.sub("", _REST_OF_ITS_KIND.sub("", topic))
+    return "" if _IS_TALK.search(topic) else _HALF_A_VERB.sub("", topic)
 
 
 def with_what_was_done(said: Said, topic: str) -> str:

@@ -75,7 +75,7 @@ _MAY_BE = many_ways(
             *(one.pattern for one, _ in _WHERE_THEY_MAY_BE),
             agenda.MAY_HAVE_ONE,
             _ELSEWHERE,
-            "，(?:主要)?[聊谈][了的]",
+            "，(?:主要)?[聊谈][了的]|谈了.{0,6}，(?:主要)?[说讲]了",
             "题目",
         ]
     )
@@ -85,6 +85,10 @@ _WHAT_WAS_TALKED_OF = phrase(
     f"(?P<before>{NAME}[^，。]{{0,4}}谈[^，。]{{0,4}}，(?:主要)?[聊谈](?:了|的是))(?![^，。]*(?:[找跟和又也谈聊]|还有))(?P<words>[^，。{LENGTH[1:-1]}]{{0,6}}(?:{DAY}的|{NAME}[^，。、和跟{LENGTH[1:-1]}]{{2}}))"
 )
 """和孙涛谈心，聊了王院长交办的案子: no second partner, and not its day."""
+_WHAT_IT_WAS_ABOUT = phrase(
+    f"([找和跟与]{NAME}(?:同志)?谈了[^，。]{{0,3}})，(?:主要)?[说讲]了[^，。]*{EVENT}[^，。]*(?:，(?:[他她]|答应|表示)[^，。]*)*(?=。?$)"
+)
+"""找郑一帆谈了，说了上周五学习缺席的事，他答应补学: nothing of it is kept, and it changes no record."""
 _ITS_TITLE = phrase(f"(?P<before>{DAY}[^。]{{0,24}}，题目[是：叫])(?P<words>[^，。 ]{{2,20}})")
 
 
@@ -92,6 +96,7 @@ def with_topics_as_words(text: str, marks: Marks) -> str:
     words = marks.plain(text) if len(text) <= LONGEST else ""
     if not _MAY_BE.search(words):
         return text
+    text = _WHAT_IT_WAS_ABOUT.sub(r"\1", text)
     text = _WHAT_WAS_TALKED_OF.sub(lambda found: found["before"] + marks.plain(found["words"]), text)
     text = _ITS_TITLE.sub(
         lambda found: found["before"] + re.sub(DAY, lambda day: marks.plain(day[0]), found["words"]), text

@@ -243,6 +243,12 @@ class Colleagues:
         looks_like_one = (words[0] in SURNAMES and len(words) <= 3) or words[:2] in COMPOUND_SURNAMES
         return NameSaid(words, ()) if looks_like_one else None
 
+    def spelt_otherwise(self, words: str) -> NameSaid | None:
+        """孙滔: the surname and the sound of one of them."""
+        may_be = any(len(one.name) == len(words) and one.name[0] == words[0] for one in self._members)
+        alike = [one for one in self._sounding(words) if one.name[0] == words[0]] if may_be else []
+        return NameSaid(words, tuple(alike)) if len(alike) == 1 and words not in NO_NAME else None
+
     def _sounding(self, words: str) -> list[Person]:
         if not self._by_sound:
             for person in self._members:

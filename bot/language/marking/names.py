@@ -58,6 +58,9 @@ _INEXACT = phrase(
     rf"|(?:去|在|要|到)[\u4e00-\u9fff]{{0,3}}|封闭)?[ （]?{STATUS}|请[^，。]{{1,8}}假|(?<=^...){DAY}的?{EVENT}请假|、{NAME}|(?:各|分别)?谈[心话了])"
     rf"|(?P<pre2>{_LABEL}|{NAME}[、和跟])(?P<name2>[{CJK}]{{2,4}}?)(?=[、，。；（） \n]|$|[{LISTING}]{NAME})"
 )
+_IN_A_ROW = phrase(
+    f"(?:(?<={NAME}[、和跟 ])|(?<=我[、和跟 ]))[{CJK}]{{2,3}}?(?=[、，。 和跟去都]|一起|$)|(?<![^，。： 有])[{CJK}]{{2,3}}(?=[、和跟 ]{NAME})"
+)
 _INEXACT_HINT = many_ways(rf"{LEAVE}|{STATUS}|请.{{1,8}}假|谈[心话了]")
 _WHERE_OR_WHAT_FOR = phrase(f"^(?!.*{NAME}).*(?:出差|[去到] ?)[ ]?$")
 """出差 万州 送达: where nobody else is named, what follows a journey is no stranger."""
@@ -226,9 +229,15 @@ class Directory:
 
     def mark_inexact(self, text: str, speaker: Person, marks: Marks) -> str:
         """Names with a slip, and names nobody has, where a name must stand."""
+        branch = self._branch(speaker.branch)
+
+        def in_a_row(found: re.Match[str]) -> str:
+            said = branch.spelt_otherwise(found[0])
+            return marks.put(MarkKind.NAME, said, found[0]) if said else found[0]
+
+        text = _IN_A_ROW.sub(in_a_row, text)
         if not _INEXACT_HINT.search(text):
             return text
-        branch = self._branch(speaker.branch)
 
         def replace(found: re.Match[str]) -> str:
             pre, words = (found["pre"], found["name"]) if found["name"] else (found["pre2"], found["name2"])

@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
-from bot.language.marking.marks import EVENT, NAME, NUMBER
+from bot.language.marking.marks import EVENT, LENGTH, NAME, NUMBER
 from bot.language.marking.said import Said
 from bot.language.pasted import agenda_words as words
 from bot.language.pasted.agenda_words import POINT, RESOLUTION, TOPIC
@@ -15,7 +15,7 @@ from bot.language.phrase import phrase
 
 LONGEST, MOST_CLAUSES, A_WORD = 240, 24, 2
 _CLAUSE = phrase("((?:《[^《》]*》|“[^“”]*”|[^，。；！ ])+)([，。；！ ]*)")
-_NUMBERED_WITHIN = phrase("(?<=[一-鿿])(?=[二三四五]是)")
+_NUMBERED_WITHIN = phrase("(?<=[一-鿿])(?<![周期拜初第])(?=[二三四五]是)")
 _IN_QUOTES = phrase("《[^《》]*》|“[^“”]*”")
 _ALL_IN_QUOTES = phrase("^“([^“”]*)”$|^《([^《》]*)》$")
 _SOMEBODY_SPEAKS = phrase(f"{NAME}(?:同志)?在?(?:会上)?(?:说|表示|认为|提出|建议|指出|强调|发言|：)")
@@ -31,6 +31,7 @@ class Agenda:
 
     frame: str = ""
     told: dict[str, list[str]] = field(default_factory=lambda: {TOPIC: [], POINT: [], RESOLUTION: []})
+    as_meant: list[str] = field(default_factory=list)  # without the slips of dictation
     is_added: bool = False
     is_announced: bool = False
     is_certain: bool = False
@@ -121,7 +122,9 @@ class _Taker:
         if opening is None:
             return self._as_a_lecture(clause, pause) or self._with_its_verb_behind(clause)
         rest, way = clause[opening.end() :], next(one for one in _WAYS if opening[one])
-        if not self.has_a_meeting or not self._may_open(way, rest, has_a_lead=bool(opening["lead"])):
+        if not self.has_a_meeting or not self._may_open(
+            way, opening[0], rest, has_a_lead=bool(opening["lead"])
+        ):
             return False
         goes_on = self.is_listing and self.kind == TOPIC and way in ("deals", "may_deal")
         is_part_of_it = goes_on and opening[0] == opening[way]  # 议题：学习问责条例
@@ -134,14 +137,18 @@ class _Taker:
         self._keep(rest, pause, verb=opening[way] if is_part_of_it or way == "agrees" else "")
         return True
 
-    def _may_open(self, way: str, rest: str, *, has_a_lead: bool) -> bool:
+    def _may_open(self, way: str, opening: str, rest: str, *, has_a_lead: bool) -> bool:
         """开展了主题党日 and 一致通过 tell of the meeting itself; a bare 要求 or 同意 may be of anybody."""
-        if way in ("heading", "decides"):
-            return True
-        if way == "deals":
-            return not rest or not self._is_of_the_meeting(rest) or self.marked(rest).event() is not None
+        if not rest:
+            return way in ("heading", "decides") or (way == "deals" and "：" in opening)
+        if way in ("heading", "decides", "deals"):
+            return (
+                way == "heading" or not self._is_of_the_meeting(rest) or self.marked(rest).event() is not None
+            )
+        if way == "may_deal" and re.search(LENGTH, self.marked(rest).text):
+            return False  # 讲了两个小时
         in_its_place = self.kind != RESOLUTION if way == "may_deal" else bool(self.found.all_of_it)
-        return (has_a_lead or in_its_place) and bool(rest) and not self._is_of_the_meeting(rest)
+        return (has_a_lead or in_its_place) and not self._is_of_the_meeting(rest)
 
     def _as_a_lecture(self, clause: str, pause: str) -> bool:
         """张华讲八项规定精神: who gives it is of the frame."""
@@ -179,7 +186,9 @@ class _Taker:
             return False
         is_listed = is_promised or is_numbered or (self.kind and joins) or self.kind == RESOLUTION
         may_be = self.is_listing and not words.IS_NO_SUBJECT.search(rest)
-        is_bare = (bool(self.kind) or not joins) and words.IS_A_SUBJECT.fullmatch(rest)
+        is_bare = (
+            (bool(self.kind) or not joins) and not said.first(NAME) and words.IS_A_SUBJECT.fullmatch(rest)
+        )
         if not (is_listed or may_be or is_bare):
             return False
         self.found.is_announced |= is_numbered
@@ -213,10 +222,12 @@ class _Taker:
         end = self._where_it_ends(rest)
         own = _ALL_IN_QUOTES.sub(r"\1\2", words.ONLY_ABOUT_IT.sub("", rest[:end]).strip("：、"))
         self.is_in_a_row = re.fullmatch(NAME, self.marked(own).text) is not None
+        self.is_empty &= words.ONLY_COUNTS.fullmatch(own) is None or self.is_listing or "：" in rest
         if self.is_in_a_row:
             self.begun += f"{own}、"
         elif len(own) >= A_WORD and not words.ONLY_COUNTS.fullmatch(own):
             self.found.told[self.kind].append(self.begun + verb.removesuffix("了") + own)
+            self.found.as_meant.append(self.marked(own).words)
             self.is_empty, self.begun = False, ""
         if rest[end:]:
             self.take(rest[end:], pause)

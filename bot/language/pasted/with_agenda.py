@@ -2,14 +2,12 @@
 
 from collections.abc import Collection, Mapping, Sequence
 
-from bot.language.intents import Intent, Reading, Slots, Understanding
-from bot.language.marking.said import reading
+from bot.language.intents import Intent, Reading, Slots
 from bot.language.pasted.agenda import Agenda, agenda_of, only_leads_in
 from bot.language.pasted.agenda_words import ITS_VERB, POINT, RESOLUTION, SAYS_IT_IS_MORE, TOPIC
-from bot.language.pasted.reading import OF_A_CASE, Marked, Read
+from bot.language.pasted.reading import OF_A_CASE, Marked
 from bot.language.phrase import phrase
 from bot.language.slots.resolving import LONGEST, kept
-from bot.language.slots.topics import PARTY_WORK
 from bot.language.text.normalise import clean
 from bot.language.text.secrecy import without_numbers
 
@@ -29,14 +27,23 @@ _PUTS_RIGHT = phrase(
     "[改换][成为]|不是|不对|错了|去掉|删|不要|不用|应[该为]|[？吗]|什么|啥|哪|没有?(?:研究|讨论)|^(?:确认|取消)"
 )
 _HAS_STAGES, _STAGES = "生活会", phrase("会前|谈了?心|征求|清单")
-_ANOTHER_TOPIC = phrase("[主议]题[^，。]{0,2}[改换]")
+_PUTS_RIGHT_OR_ASKS = phrase(
+    "[主议]题[^，。]{0,2}[改换]|[说打报记]错|[，。 ]不[对行][，。 ]|^(?!.*[主议]题).*[？吗]$"
+)
+_AND_TELL_THEM = phrase(
+    "[，。 ](?:请|麻烦|帮我)*通知(?:一?下)?(?:大家|各位|全体|下去)?(?:支委|党员|同志)?们?(?:一[下声])?$"
+)
 _NO_WORDS = phrase("\\W")
 
 
 def told_with_it(text: str, marked: Marked) -> Agenda | None:
     """Of a message that tells of one meeting, and with it of its agenda."""
     agenda = agenda_of(clean(text), marked) if MAY_HAVE_AN_AGENDA.search(text) else None
-    if agenda is None or _IS_MORE_THAN_THAT.search(agenda.frame) or _ANOTHER_TOPIC.search(text):
+    if (
+        agenda is None
+        or _IS_MORE_THAN_THAT.search(_AND_TELL_THEM.sub("", agenda.frame))
+        or _PUTS_RIGHT_OR_ASKS.search(text)
+    ):
         return None
     tells_its_stages = _HAS_STAGES in agenda.frame and not agenda.is_certain and _STAGES.search(text)
     return None if tells_its_stages else _if_it_may_be_kept(agenda)
@@ -58,36 +65,15 @@ def _if_it_may_be_kept(agenda: Agenda) -> Agenda | None:
     return None if any(map(OF_A_CASE.search, agenda.all_of_it)) else agenda
 
 
-def read_without_it(
-    text: str, usual: Understanding, names: Collection[str], marked: Marked, read: Read
-) -> Understanding:
-    """As `usual` where that is plainly one meeting, or the frame is none."""
-    is_plain = usual.is_secret or (usual.asked is None and is_one_meeting(usual.readings))
-    agenda = None if is_plain else told_with_it(text, marked)
-    frame = read(agenda.frame) if agenda else usual
-    is_a_guess = frame.asked is not None and any(one.readings for one in frame.asked.choices)
-    if agenda is None or is_a_guess or not is_its_meeting(frame.readings, agenda):
-        return usual
-    (meeting,) = frame.readings
-    first, *others = usual.readings
-    if (
-        first.slots.get("event") == meeting.slots.get("event")
-        and first.intent is Intent.LOG_MEETING
-        and {one.intent for one in others} == {Intent.PLAN_MEETING}
-    ):
-        return usual  # it has decided on them
-    is_party_work = meeting.intent is Intent.LOG_MEETING and PARTY_WORK.search(text) is not None
-    words = reading(meeting.intent, topic="；".join(_topics(agenda, names)), party_work=is_party_work or None)
-    return Understanding((Reading(meeting.intent, {**meeting.slots, **words.slots}),), frame.asked)
-
-
 def is_one_meeting(readings: Sequence[Reading]) -> bool:
     return len(readings) == 1 and readings[0].intent in _MEETINGS
 
 
 def is_its_meeting(readings: Sequence[Reading], agenda: Agenda) -> bool:
     """研究了… is of none that is still to come."""
-    return is_one_meeting(readings) and (readings[0].intent is Intent.LOG_MEETING or not agenda.is_past)
+    return is_one_meeting(readings) and (
+        readings[0].intent is Intent.LOG_MEETING or not (agenda.is_past or agenda.has_decided)
+    )
 
 
 def is_as_good(usual: Slots, frame: Slots, shown: str, agenda: Agenda) -> bool:
@@ -103,7 +89,10 @@ def is_the_same(usual: Slots, frame: Slots) -> bool:
 def has_the_words(texts: Sequence[str], agenda: Agenda) -> bool:
     there = _NO_WORDS.sub("", "".join(texts))
     slack = 0 if agenda.is_announced else 2  # it may begin with a verb that we do not know
-    return all(_NO_WORDS.sub("", ITS_VERB.sub("", one))[slack:] in there for one in agenda.all_of_it)
+    return any(
+        all(_NO_WORDS.sub("", ITS_VERB.sub("", one))[slack:] in there for one in each)
+        for each in (agenda.all_of_it, agenda.as_meant)
+    )
 
 
 def onto(slots: Slots, agenda: Agenda, names: Collection[str], *, is_held: bool) -> Slots:

@@ -1,29 +1,12 @@
-"""What is told around a service is not what it was for, nor who took part."""
+"""Who took part in a service, and other words for what it was for."""
 
 from collections.abc import Sequence
 
 from bot.language.phrase import phrase
 from bot.language.slots.activities import A_SERVICE
 
-_IS_CALLED = phrase("主题|内容|题目|项目|《")
-_IS_TALK = phrase(
-    "^没(?!收)|没(?:[去来定]|参加)|不是|^[能算是]的话|^号|^第次|^志愿$|[顶替][他她]|都要|[上下]周|不知道|加.?分|算不算|^.{2,3}说$|^回来|自学"
-)
-_HALF_A_VERB = phrase("(?<=[区院村校口站])[去干搞做]$")
-_REST_OF_ITS_KIND = phrase("^愿服务")
-_SAID_TO_US = phrase(
-    "^(?:另外|还有|顺便)|(?:(?:[那就请先你您]|麻烦|[能算是]的话)*[帮给替]我?|[你您])?(?:登记?|记)(?:一?下|上|一笔)$"
-)
 _CLAUSE = phrase("[^，。；\n]+")
 _HE_TOO = phrase("(?<![帮给替])[我俺咱]|一[起块]|也|(?:^|[周日号天都一二三四五六])[和跟与同带陪]")
-
-
-def what_it_was_for(topic: str, words: str) -> str:
-    """Empty where the `topic` is a stray clause of the `words`: it would stand in the branch's books."""
-    if _IS_CALLED.search(words):
-        return topic
-    topic = _SAID_TO_US.sub("", _REST_OF_ITS_KIND.sub("", topic))
-    return "" if _IS_TALK.search(topic) else _HALF_A_VERB.sub("", topic)
 
 
 _OTHER_WORDS = phrase(

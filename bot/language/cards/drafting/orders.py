@@ -187,7 +187,7 @@ class _Clerk:
             return False
         new = set_off[1] if (set_off := _SET_OFF.fullmatch(found["new"])) else found["new"].strip("“”")
         if self.pointed and not (
-            self.before and self.draft.text in new
+            self.before and self.draft.text.removeprefix("请您") in new
         ):  # else he says all that is left again
             return self._in_its_place(new)
         if self.by_values and self._by_its_values(new):
