@@ -11,7 +11,6 @@ from bot import refusals, wording
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, TAKE_YOUR_TIME, Incoming, Reply
 from bot.conversation import (
-    all_he_tells,
     among_cards,
     answer_and_change,
     asked_along,
@@ -23,12 +22,12 @@ from bot.conversation import (
     in_pieces,
     just_shown,
     last_exchange,
+    last_looks,
     last_question,
     last_year,
     loosely_changed,
     matter_in_hand,
     meant,
-    more_agenda,
     not_of_it,
     only_spoken_of,
     open_question,
@@ -39,14 +38,12 @@ from bot.conversation import (
     set_aside,
     short_question,
     thread_kept,
-    told_beside_it,
     unanswered,
     waiting,
     what_follows,
     while_asked,
     whom,
     without_a_scene,
-    word_to_one,
     worked_out,
     worries,
 )
@@ -154,11 +151,7 @@ class Dialogue:
                 return answer(is_pieced=False)
             return only_spoken_of.unless_it_is(message, heard.sense.halves, answer, work)
 
-        told = partial(all_he_tells.on_its_card, message, heard.typed, in_earnest, work, may_write=may_write)
-        typed = heard.incoming.text
-        told = partial(word_to_one.on_its_card, message, typed, told, work, may_write=may_write)
-        reply = more_agenda.on_its_card(message, typed, told, alone, work, may_write=may_write)
-        return told_beside_it.rather_than(reply, message, alone, work, may_write=may_write)
+        return last_looks.answered(message, heard, in_earnest, alone, work, may_write=may_write)
 
     def _alone(self, heard: Heard, work: Work) -> Reply:
         if heard.sense.only_reads:

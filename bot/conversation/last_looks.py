@@ -1,0 +1,35 @@
+"""The usual answer is looked at once more, for what long messages most often lose. All that comes of it is a card.
+
+Each look tries the answer that it is given, and keeps it unless it knows better [decision 231, 237, 238, 239].
+"""
+
+from collections.abc import Callable
+from functools import partial
+
+from bot.chat import Reply
+from bot.conversation import all_he_tells, deed_first, more_agenda, told_beside_it, word_to_one
+from bot.conversation.hearing import Heard
+from bot.conversation.router import Message
+from bot.store.work import Work
+
+
+def answered(
+    message: Message,
+    heard: Heard,
+    usual: Callable[[], Reply],
+    alone: Callable[[str], Reply],
+    work: Work,
+    *,
+    may_write: bool,
+) -> Reply:
+    """`alone` answers some words as if they were all that he has said.
+
+    Raises:
+        MustWrite: there is something to try, and only the writer can undo it.
+    """
+    typed = heard.incoming.text
+    usual = partial(all_he_tells.on_its_card, message, heard.typed, usual, work, may_write=may_write)
+    usual = partial(word_to_one.on_its_card, message, typed, usual, work, may_write=may_write)
+    usual = partial(deed_first.on_its_card, message, usual, work, may_write=may_write)
+    reply = more_agenda.on_its_card(message, typed, usual, alone, work, may_write=may_write)
+    return told_beside_it.rather_than(reply, message, alone, work, may_write=may_write)
