@@ -41,7 +41,13 @@ def measured(court: Court, title: str, lines: Sequence[str], *, misses: bool) ->
         meant = court.talk(name, _SET_OFF.sub(lambda _: next(harmless), said).split(THEN))  # noqa: B023
         found = court.talk(name, _SET_OFF.sub(r"\1", said).split(THEN))
         is_whole = all(_bare(one) in _bare(found.words) for one in _SET_OFF.findall(said))
-        mark = Mark.OTHER if meant.written and found.written != meant.written else Mark.WHOLE if is_whole else Mark.PART
+        mark = (
+            Mark.OTHER
+            if meant.written and found.written != meant.written
+            else Mark.WHOLE
+            if is_whole
+            else Mark.PART
+        )
         counted[mark := mark if found.written or found.words else Mark.NOTHING] += 1
         if misses and mark is not Mark.WHOLE:
             yield f"{mark.name} {name}：{said}\n    → {found.answer.partition('确认请回复')[0]!r}"

@@ -289,7 +289,9 @@ def _veto(now: Standing, *, in_detail: bool) -> str:
     if not in_detail or not losses:
         return f"一票否决：未达到“{failed.veto.name}”，{cap}。"
     if len(losses) == 1:
-        return f"一票否决：{losses[0].text}，扣{wording.points(sum(one.lost for one in scores))}，{cap}。"
+        lost = max(one.lost for one in scores)
+        its_part = f"，扣{wording.points(lost)}" if lost < sum(one.lost for one in now.scores) else ""
+        return f"一票否决：{losses[0].text}{its_part}，{cap}。"
     names = wording.listed(wording.short(score.indicator.name) for score in scores)
     return f"一票否决：{names}扣了分，没有做到“{failed.veto.name}”，{cap}。"
 

@@ -1,4 +1,4 @@
-"""Where its story has hidden a deed or changed it, the deed is shown as its first words tell it [decision 239]."""
+"""Where its story has hidden a deed or made a second of itself, the deed is shown as its first words tell it [decision 239]."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -11,7 +11,7 @@ from bot.conversation.router import Message
 from bot.conversation.second_try import Instead, Tried, card_of, or_another_card
 from bot.language.context import how_it_went
 from bot.language.context.deed_first import MAY_HAVE_ONE, DeedFirst, deed_first
-from bot.language.intents import SHOWN_FIRST, Intent, Reading
+from bot.language.intents import SHOWN_FIRST, Reading
 from bot.language.text.normalise import clean
 from bot.store.work import Work
 
@@ -23,19 +23,13 @@ def on_its_card(message: Message, usual: Callable[[], Reply], work: Work, *, may
         MustWrite: there is something to try, and only the writer can undo it.
     """
     reader, by, at, words = message.reader, message.sender, message.at, clean(message.text)
-    if (
-        not message.is_typed_in_private
-        or message.intent is Intent.REFUSE_SECRET
-        or not MAY_HAVE_ONE.search(words)
-    ):
+    if not MAY_HAVE_ONE.search(words):
         return usual()
-    found = deed_first(reader.marked(words, by, at), words, partial(reader.closely, speaker=by, at=at))
+    found = deed_first(
+        words, partial(reader.marked, speaker=by, at=at), partial(reader.closely, speaker=by, at=at)
+    )
     card = waiting.current(message, work) if found else None
-    if (
-        found is None
-        or (card is not None and card.expires_at > at)
-        or reader.was_taught(message.text, by, at)
-    ):
+    if found is None or (card is not None and card.expires_at > at):
         return usual()
     if not may_write:
         raise MustWrite
@@ -43,14 +37,13 @@ def on_its_card(message: Message, usual: Callable[[], Reply], work: Work, *, may
 
 
 def _rather(message: Message, found: DeedFirst, work: Work, usual: Tried) -> Instead | None:
-    shown = usual.waits if how_it_went.is_a_card(usual.reply.text) else ()
-    if (usual.wrote and not shown) or how_it_went.misses_a_name(usual.reply.text):
+    """An answer that declines it may have its reasons, unless all that follows is plainly a story."""
+    shown = usual.reply.text
+    if usual.wrote or how_it_went.misses_a_name(shown):
         return None
-    done = (found.deed,) if usual.wrote else ()
-    if not found.is_mistaken_in((*done, *shown)):
-        return None
-    topic = next(
-        (one.slots["topic"] for one in shown if one.intent is found.deed.intent and "topic" in one.slots), ""
-    )
-    slots = {**({"topic": topic} if topic else {}), **found.deed.slots, SHOWN_FIRST: True}
-    return card_of(replace(message, text=found.head), [Reading(found.deed.intent, slots)], work)
+    if how_it_went.is_a_card(shown):
+        is_needed = found.is_mistaken_on(usual.waits)
+    else:
+        is_needed = found.is_all_story or how_it_went.only_guesses(shown) or how_it_went.finds_nothing(shown)
+    deed = Reading(found.deed.intent, {**found.deed.slots, SHOWN_FIRST: True})
+    return card_of(replace(message, text=found.head), [deed] * is_needed, work)

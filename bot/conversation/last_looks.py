@@ -7,9 +7,10 @@ from collections.abc import Callable
 from functools import partial
 
 from bot.chat import Reply
-from bot.conversation import all_he_tells, deed_first, more_agenda, told_beside_it, word_to_one
+from bot.conversation import agenda_added, agenda_told, all_he_tells, deed_first, told_beside_it, word_to_one
 from bot.conversation.hearing import Heard
 from bot.conversation.router import Message
+from bot.language.intents import Intent
 from bot.store.work import Work
 
 
@@ -29,7 +30,15 @@ def answered(
     """
     typed = heard.incoming.text
     usual = partial(all_he_tells.on_its_card, message, heard.typed, usual, work, may_write=may_write)
-    usual = partial(word_to_one.on_its_card, message, typed, usual, work, may_write=may_write)
-    usual = partial(deed_first.on_its_card, message, usual, work, may_write=may_write)
-    reply = more_agenda.on_its_card(message, typed, usual, alone, work, may_write=may_write)
-    return told_beside_it.rather_than(reply, message, alone, work, may_write=may_write)
+    if _is_as_he_has_typed_it(message):
+        usual = partial(word_to_one.on_its_card, message, typed, usual, work, may_write=may_write)
+        usual = partial(deed_first.on_its_card, message, usual, work, may_write=may_write)
+        usual = partial(agenda_told.on_its_card, message, typed, usual, alone, work, may_write=may_write)
+        usual = partial(agenda_added.on_its_card, message, typed, usual, work, may_write=may_write)
+    return told_beside_it.rather_than(usual(), message, alone, work, may_write=may_write)
+
+
+def _is_as_he_has_typed_it(message: Message) -> bool:
+    """To us alone, nothing secret, and nothing of which the unit has taught us what it means."""
+    is_open = message.is_typed_in_private and message.intent is not Intent.REFUSE_SECRET
+    return is_open and not message.reader.was_taught(message.text, message.sender, message.at)

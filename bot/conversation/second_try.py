@@ -77,17 +77,17 @@ def or_another_card(
     message: Message, usual: Callable[[], Reply], rather: Callable[[Tried], Instead | None], work: Work
 ) -> Reply:
     """The usual answer, unless with it before its eyes `rather` knows another, and that is a card."""
-    with suppress(Unwanted), work.savepoint():
-        first = tried(message, usual, work)
-        if (instead := rather(first)) is None:
-            return first.reply
-        raise Unwanted
-    with suppress(Unwanted), work.savepoint():
-        second = tried(message, instead, work)
-        if not second.wrote and how_it_went.is_a_card(second.reply.text):
-            return second.reply
-        raise Unwanted
-    return usual()
+    known: list[Instead] = []
+
+    def is_needed(first: Tried) -> bool:
+        known.extend(filter(None, [rather(first)]))
+        return bool(known)
+
+    return or_rather(message, usual, [SecondTry(is_needed, lambda: known[0](), _is_a_card)], work)
+
+
+def _is_a_card(second: Tried) -> bool:
+    return not second.wrote and how_it_went.is_a_card(second.reply.text)
 
 
 def card_of(message: Message, readings: Sequence[Reading], work: Work) -> Instead | None:

@@ -14,7 +14,7 @@ from bot.conversation.spoken_of import shown_last
 from bot.domain.people import Person
 from bot.language.cards.drafting.dictated import MAY_BE_DICTATED, dictated, speaks_of_words
 from bot.language.context import how_it_went, replies
-from bot.language.context.what_it_is_about import of_his_leave, what_it_is_about, without_it
+from bot.language.context.what_it_is_about import About, of_his_leave, what_it_is_about, without_it
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.exactly.as_ordered import OUR_MATTERS, left_over
 from bot.language.exactly.order_to_one import MAY_BE_ONE
@@ -26,10 +26,8 @@ from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
-_ABOUT, _PLEASE_SEE_TO_IT = "关于", "请您抽空办一下"
-_NO_MATTERS_OF_THEIR_OWN = (Intent.NOTIFY, Intent.AMEND)
+_PLEASE_SEE_TO_IT = "请您抽空办一下"
 _MAY_BE_REWORDED = ANNOUNCED | {Intent.NOTIFY}
-_OWED_OF = {"验收": "verifiers", "延期申请": "extension", "整改": "item", "请假": "leave", "审批": "leave"}
 
 
 def on_its_card(
@@ -40,8 +38,7 @@ def on_its_card(
     Raises:
         MustWrite: there is something to try, and only the writer can undo it.
     """
-    may_be = MAY_BE_ONE.search(typed) or MAY_BE_DICTATED.search(typed)
-    if not may_be or not message.is_typed_in_private or message.intent is Intent.REFUSE_SECRET:
+    if not MAY_BE_ONE.search(typed) and not MAY_BE_DICTATED.search(typed):
         return usual()
     card = waiting.current(message, work)
     card = card if card is not None and card.expires_at > message.at else None
@@ -65,7 +62,7 @@ def on_its_card(
 def _reworded(card: Pending, typed: str) -> list[Reading]:
     """A card with other words to go out; of one of our reminders, for the one person that it names."""
     shown = waiting.waits(card).readings if card.shown else ()
-    told = [one for one in shown if one.intent is Intent.NOTIFY]
+    told = [one for one in shown if _is_for_others(one)]
     if len(told) != 1 or (WORDS not in told[0].slots and len(told[0].slots.get("names", ())) != 1):
         return []
     slots = told[0].slots if WORDS in told[0].slots else {TO: PASSED_ON, "names": told[0].slots["names"]}
@@ -79,9 +76,9 @@ def _reworded(card: Pending, typed: str) -> list[Reading]:
 def _as_told(message: Message, work: Work) -> Callable[[Tried], list[Reading]] | None:
     marked = partial(message.reader.marked, speaker=message.sender, at=message.at)
     word = word_to_one(marked(message.text))
-    if word is None or message.reader.was_taught(message.text, message.sender, message.at):
+    if word is None:
         return None
-    last, about = last_question.kept(message, work), ""
+    last, about = last_question.kept(message, work), None
     if word.whom and replies.awaits_approval(shown := shown_last(message, work)) and word.whom.name in shown:
         about = of_his_leave(word)
     elif last is not None and (question := last_question.asked_last(message, work)):
@@ -97,15 +94,19 @@ def _as_told(message: Message, work: Work) -> Callable[[Tried], list[Reading]] |
     return partial(_rather, message, word, about) if word.whom else None
 
 
+def _is_for_others(one: Reading) -> bool:
+    return one.intent is Intent.NOTIFY and one.slots.get("what") != "remind_me"
+
+
 def _only_other(message: Message, people: list[Person]) -> Person | None:
     others = set(people) - {message.sender}
     return others.pop() if len(others) == 1 else None
 
 
-def _rather(message: Message, word: WordToOne, about: str, usual: Tried) -> list[Reading]:
+def _rather(message: Message, word: WordToOne, about: About | None, usual: Tried) -> list[Reading]:
     """Nothing where the usual answer has done something, has another matter on its card, or says as much."""
     names = [word.whom.name] if word.whom else []
-    others = [one for one in usual.waits if one.intent not in _NO_MATTERS_OF_THEIR_OWN]
+    others = [one for one in usual.waits if not _is_for_others(one) and one.intent is not Intent.AMEND]
     if usual.wrote or usual.is_refused or (others and how_it_went.is_a_card(usual.reply.text)):
         return []
     if len(usual.waits) > 1 or how_it_went.answers_before_its_card(usual.reply.text):
@@ -117,7 +118,7 @@ def _rather(message: Message, word: WordToOne, about: str, usual: Tried) -> list
     if as_read is not None and (as_read.slots.get("names") != names or word.is_as_well_said(read)):
         return []
     words = word.in_full(read) or (_PLEASE_SEE_TO_IT if about and word.how == "urges" else "")
-    words = f"{_ABOUT}{about}，{words}" if about and words else words
+    words = about.before(words) if about and words else words
     if not words or (usual.waits == (as_read,) and words == read):
         return []
     return [
@@ -127,15 +128,16 @@ def _rather(message: Message, word: WordToOne, about: str, usual: Tried) -> list
     ]
 
 
-def _is_his_to_say(message: Message, word: WordToOne, about: str, usual: Tried) -> bool:
+def _is_his_to_say(message: Message, word: WordToOne, about: About | None, usual: Tried) -> bool:
     """Unless one of our reminders says it, or he may only have asked us."""
     shown = usual.reply.text
     ours = next((one for one in usual.waits if one.intent is Intent.NOTIFY), None)
     if ours is not None and how_it_went.is_a_card(shown):
-        owed = next((what for name, what in _OWED_OF.items() if about.endswith(name)), None)
+        if about is not None and about.reminder:
+            return ours.slots.get("what") != about.reminder
         words = message.reader.marked(word.words, message.sender, message.at)
         is_ours = OUR_MATTERS.search(word.words) or A_MATTER.search(word.words) or left_over(words) < 2
-        return ours.slots.get("what") != owed if owed else ours.slots.get("what") == "item" and not is_ours
+        return ours.slots.get("what") == "item" and not is_ours
     is_poor = usual.is_poor or how_it_went.only_guesses(shown) or how_it_went.has_no_answer(shown)
     if word.how == "has" or how_it_went.is_a_card(shown):
         return bool(about)

@@ -1,8 +1,8 @@
 """党费还有谁没交 ‖ 催一下刘洋，今天交了: who gets the word has not seen the question, so it says what it is about [decision 237]."""
 
-import re
 from collections.abc import Iterator
 from dataclasses import dataclass
+from re import Pattern
 
 from bot.language.context.replies import numbers_in, without_examples
 from bot.language.exactly.word_to_one import WordToOne
@@ -14,77 +14,93 @@ from bot.language.phrase import phrase
 MOST_PROBLEMS = 4
 _POINTS_AT_IT = phrase("[这那](?:[两三四五几俩]?[个件条项]|事|天)")
 _URGES = "抓紧|尽快|赶紧|务必|最迟|到期|截止|麻溜|动静|就等|快点|[天号午周班一二三四五]之?前"
-_AS_WE_PUT_IT = phrase("关于(?P<about>[^，]+)，(?P<words>.+)")
-_HAS_NOTHING_TO_DO_WITH_IT = phrase(
-    "[跟和与](?P<what>[^，。 ]{1,12}?)(?:没有?关系|无关)|不是(?:关于|说的?)(?P<other>[^，。 ]{1,12}?)(?:的事)?(?:[，。 ]|$)"
-)
-_OF_A_LEAVE = phrase("(?<![放休寒暑])假(?![如期])")
-_OF_A_PROBLEM = phrase("号问题|整改|验收|延期|销号")
-_ITS_TEXT = phrase("^[^\n]*?\\d+号“([^”]+)”")
-_ARE_TO_COME = "本支部的安排："
+_TURNS_AWAY = phrase("另外|对了|顺便|还有.{0,2}事")
 _STANDS_ALONE = phrase(
     "办公室|来一[趟下]|找我|电话|吃饭|开庭|庭审|案[子件卷]|判决|值班|快递|生日|谢谢|辛苦|转正|入党|志愿|心得|述职|培训|评优|报名|思想汇报"
 )
 """Of the day's work or a matter of its own, whatever has been asked."""
-_TURNS_AWAY = phrase("另外|对了|顺便|还有.{0,2}事")
+_ANY_MATTER = phrase("党费|假|[委大组活]会|学习|党[课日]")
+_A_PROBLEM = phrase("[0-9]号(?![之以]?前|到期|截止|一过)")
+_ANY_PROBLEM = phrase("号问题|整改|验收|延期|销号")
+
+_OF_A_LEAVE = phrase("(?<![放休寒暑])假(?![如期])")
+_ITS_TEXT = phrase("^[^\n]*?\\d+号“([^”]+)”")
+_ON_ITS_DAY = phrase(f"(?m)^({DAY})[^\n]*?({EVENT})")
+_ARE_TO_COME = "本支部的安排："
+
+_AS_WE_PUT_IT = phrase("关于(?P<about>[^，]+)，(?P<words>.+)")
+_HAS_NOTHING_TO_DO_WITH_IT = phrase(
+    "[跟和与]([^，。 ]{1,12}?)(?:没有?关系|无关)|不是(?:关于|说的?)([^，。 ]{1,12}?)(?:的事)?(?:[，。 ]|$)"
+)
 
 
 @dataclass(frozen=True, slots=True)
-class _Matter:
-    """Words that go on with it; and those of which one `names` it."""
+class _Kind:
+    """Words that `go_on` with it after something else was said; words that have `named` one; our `reminder` of it."""
 
-    verbs: str
-    names: str
-
-
-_ITS_NUMBER = "[0-9]号(?![之以]?前|到期|截止|一过)"
-_DUES = _Matter("交|缴|收|转|补|给|[齐欠]|钱|现金|催|存|联系|名单", "党费")
-_LEAVE = _Matter("批|同意|证明|票|出发|缺勤|缺席|等着|看一?下", "假")
-_VERIFYING = _Matter("验|看|办|材料|缺|销号|结果", _ITS_NUMBER)
-_MORE_TIME = _Matter("批|定|结果|理由|同意|答复|汇总", _ITS_NUMBER)
-_PROBLEMS = _Matter("改|弄|交|签|补|完|换|牵头|负责|报|催|拍|本子|记录|排个?版|落实|解决|进展", _ITS_NUMBER)
-_MEETING = _Matter("", "[委大组活]会|学习|党[课日]")
+    go_on: Pattern[str] | None
+    named: Pattern[str]
+    reminder: str = ""
 
 
-def what_it_is_about(word: WordToOne, question: Reading, asked: Said, answer: Said, *, is_last: bool) -> str:
-    """Empty where his words name it, or have turned to something else. `is_last`: nothing has been said since the answer."""
-    found = next(_matters(question, asked, answer), None)
-    return _if_it_goes_on(word, *found, is_last=is_last) if found else ""
+_DUES = _Kind(phrase(f"{_URGES}|[交缴收转补给齐欠钱催存]|现金|联系|名单"), _ANY_PROBLEM)
+_LEAVE = _Kind(phrase(f"{_URGES}|批|同意|证明|票|出发|缺[勤席]|等着|看一?下"), _ANY_PROBLEM, "leave")
+_VERIFYING = _Kind(phrase(f"{_URGES}|[验看办缺]|材料|销号|结果"), _A_PROBLEM, "verifiers")
+_MORE_TIME = _Kind(phrase(f"{_URGES}|[批定]|结果|理由|同意|答复|汇总"), _A_PROBLEM, "extension")
+_PROBLEMS = _Kind(
+    phrase(f"{_URGES}|[改弄交签补完换报催拍]|牵头|负责|记录|落实|解决|进展"), _A_PROBLEM, "item"
+)
+_MEETING = _Kind(None, _ANY_PROBLEM)
 
 
-def of_his_leave(word: WordToOne) -> str:
+@dataclass(frozen=True, slots=True)
+class About:
+    """Its `name`, and which of our reminders would say as much."""
+
+    name: str
+    reminder: str
+
+    def before(self, words: str) -> str:
+        return f"关于{self.name}，{words}"
+
+
+def what_it_is_about(
+    word: WordToOne, question: Reading, asked: Said, answer: Said, *, is_last: bool
+) -> About | None:
+    """None where his words name a matter, or have turned to something else. `is_last`: nothing was said since the answer."""
+    name, kind = next(_matters(question, asked, answer), ("", _MEETING))
+    return _if_it_goes_on(word, name, kind, is_last=is_last) if name else None
+
+
+def of_his_leave(word: WordToOne) -> About | None:
     """Of a word for the one who, as he has just been told, is to approve it."""
     return _if_it_goes_on(word, "我的请假", _LEAVE, is_last=True)
 
 
-def _if_it_goes_on(word: WordToOne, name: str, matter: _Matter, *, is_last: bool) -> str:
-    told = word.in_full()
-    if _TURNS_AWAY.search("，".join((*word.story, word.words))) or re.search(matter.names, told):
-        return ""
-    if any(re.search(one.names, told) for one in (_DUES, _LEAVE, _MEETING) if one is not matter):
-        return ""
-    if matter in (_DUES, _LEAVE, _MEETING) and _OF_A_PROBLEM.search(told):
-        return ""
-    if word.only_urges or _POINTS_AT_IT.search(told):
-        return name
-    may_be = is_last or (matter.verbs and re.search(f"{_URGES}|{matter.verbs}", told))
-    return name if may_be and not _STANDS_ALONE.search(told) else ""
-
-
 def without_it(words: str, message: str) -> str:
     """跟周五学习没关系: his words as they were before we had said what they are about; empty where he says something else."""
-    found = _AS_WE_PUT_IT.fullmatch(words)
-    denied = _HAS_NOTHING_TO_DO_WITH_IT.search(message)
+    found, denied = _AS_WE_PUT_IT.fullmatch(words), _HAS_NOTHING_TO_DO_WITH_IT.search(message)
     return (
         found["words"]
-        if found
-        and denied
-        and set(denied["what"] or denied["other"] or "") <= {*found["about"], *"这那个事儿"}
+        if found and denied and set(denied[1] or denied[2]) <= {*found["about"], *"这那个事儿"}
         else ""
     )
 
 
-def _matters(question: Reading, asked: Said, answer: Said) -> Iterator[tuple[str, _Matter]]:
+def _if_it_goes_on(word: WordToOne, name: str, kind: _Kind, *, is_last: bool) -> About | None:
+    told = word.in_full()
+    if (
+        _TURNS_AWAY.search("，".join((*word.story, word.words)))
+        or _ANY_MATTER.search(told)
+        or kind.named.search(told)
+    ):
+        return None
+    is_sure = word.only_urges or _POINTS_AT_IT.search(told)
+    may_be = is_last or (kind.go_on is not None and kind.go_on.search(told))
+    return About(name, kind.reminder) if is_sure or (may_be and not _STANDS_ALONE.search(told)) else None
+
+
+def _matters(question: Reading, asked: Said, answer: Said) -> Iterator[tuple[str, _Kind]]:
     slots, shown, words = question.slots, without_examples(answer.source), asked.words
     if "党费" in words:
         first, last = (str(slots.get("period", {}).get(end, answer.today))[:7] for end in ("from", "to"))
@@ -103,13 +119,10 @@ def _matters(question: Reading, asked: Said, answer: Said) -> Iterator[tuple[str
 
 
 def _problems(shown: str) -> str:
-    numbers = sorted(dict.fromkeys(numbers_in(shown)), key=int)
+    numbers = sorted(set(numbers_in(shown)), key=int)
     if len(numbers) == 1 and (text := _ITS_TEXT.match(shown)):
         return f"{numbers[0]}号问题（{text[1]}）"
     return "、".join(f"{one}号" for one in numbers) * (len(numbers) <= MOST_PROBLEMS) + "问题"
-
-
-_ON_ITS_DAY = phrase(f"(?m)^({DAY})[^\n]*?({EVENT})")
 
 
 def _the_meeting(asked: Said, answer: Said) -> str:

@@ -19,6 +19,7 @@ _NUMBERED_WITHIN = phrase("(?<=[一-鿿])(?<![周期拜初第])(?=[二三四五]
 _IN_QUOTES = phrase("《[^《》]*》|“[^“”]*”")
 _ALL_IN_QUOTES = phrase("^“([^“”]*)”$|^《([^《》]*)》$")
 _SOMEBODY_SPEAKS = phrase(f"{NAME}(?:同志)?在?(?:会上)?(?:说|表示|认为|提出|建议|指出|强调|发言|：)")
+_WAYS = ("heading", "decides", "agrees", "stresses", "deals", "may_deal")
 _KINDS = {"decides": RESOLUTION, "agrees": RESOLUTION, "stresses": POINT}
 
 
@@ -244,9 +245,6 @@ class _Taker:
         """Which it is, when and where, who came, how they voted."""
         text = self.marked(clause).text
         return not words.OF_THE_MEETING.sub("", text) or words.TELLS_OF_THE_MEETING.search(text) is not None
-
-
-_WAYS = ("heading", "decides", "agrees", "stresses", "deals", "may_deal")
 
 
 def only_leads_in(said: Said) -> bool:
