@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 
 from bot.language.intents import Intent, Reading, Sure, Understanding
-from bot.language.marking.marks import ITEM, LENGTH
+from bot.language.marking.marks import DAY, ITEM, LENGTH, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.secrecy import without_numbers
@@ -19,8 +19,9 @@ _ONLY_ITS_DAY = phrase(
     "就?是?(?:[今昨前]天|[上本这]?(?:周|礼拜|星期).|[0-9月]+[号日])(?:[上中下]午|晚上)?谈?(?:的事?)?(?:[，。 ]|$)"
 )
 _REMIND_ME = phrase("(?P<when>[^，。]{3,14}[点半分0-9]提醒我)(?P<note>[^，。： ].{3,})")
+_ONLY_WHEN = phrase(f"^(?:{DAY}|{PART}|{TIME})+提醒我$")
 _IS_MORE = phrase(
-    "[，。； ](?:另外?|对了|顺便|还有|再[帮给替]|也帮)|帮我|给我[记登查导看]|提醒我|[？吗]|(?:多少|几[次个分]|没有?|不|呢|啥|么)。?$|不对|[说记打写弄]错|错了|不是.{1,12}是|应[该为]"
+    "[，。； ](?:另外?|然后|对了|顺便|还有|再[帮给替]|也帮)|帮我|我又|都记|给我[记登查导看]|提醒我|[？吗]|(?:多少|几[次个分]|没有?|不|呢|啥|么)。?$|不对|[说记打写弄]错|错了|不是.{1,12}是|应[该为]"
     "|算了|[别不]用?[记登]|没[谈去]成|不在$|人没在|[，。； ](?:请|麻烦|你)?(?:通知|转告|告诉|催)|[，。； ](?:我|[今昨前]天|[上下]午|周.)[^，。]{0,3}[也还又]|。.*我们?"
 )
 """Another matter follows, he asks, puts himself right or takes it back."""
@@ -29,7 +30,7 @@ _THEN_HE = phrase(
     "(?:主要|就是)?(?:[他她]|[聊谈讲说问][了的]|聊|内容|主题|肯定|[请让劝][他她]|提醒[他她]|是[他她])"
 )
 _MAY_TAKE_IT_BACK = phrase(
-    f"{LENGTH}|(?:^|[，。 ])(?:[我哦啊呃哎呸嗯不没]|等|慢|且|先|打算|准备|其实|暂|更正)|[先暂][别不缓]|还没|按.{{1,6}}记|记上|有误|笔误|岔|志愿|自学|请.?假$"
+    f"{LENGTH}|(?:^|[，。 ])(?:[我哦啊呃哎呸嗯不没]|等|慢|且|先|打算|准备|其实|暂|更正)|[先暂][别不缓]|还没|按.{{1,6}}记|记上|有误|笔误|岔|志愿|自学|支部要|请.?假$"
 )
 _ONLY_TOLD_OF = frozenset({Intent.NOTIFY, Intent.ADD_FINDING})
 """Without a word that leads to it, one of these beside a step on a problem is part of its story."""
@@ -40,7 +41,7 @@ _STEPS = {
     Intent.RETURN_ITEM: "item",
 }
 _OF_HIS_DAY = {Intent.LOG_TALK: "names", Intent.LOG_STUDY: "minutes", Intent.LOG_ACTIVITY: "minutes"}
-_TELLS_OR_FINDS = phrase("告|通知|[让叫催]|[说讲].?[声下]|发现|问题|[没未缺]")
+_TELLS_OR_FINDS = phrase("告|通知|[让叫催]|[说讲].?[声下]|发现|问题|毛病|一条|：|[没未缺]")
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,7 +67,8 @@ def deed_first(
     if len(words) > LONGEST or "\n" in words:
         return None
     if reminder := _REMIND_ME.fullmatch(words):
-        return _a_reminder(reminder["when"], reminder["note"].rstrip("。"), read)
+        is_first = marked(reminder["when"]).has(_ONLY_WHEN)
+        return _a_reminder(reminder["when"], reminder["note"].rstrip("。"), read) if is_first else None
     for head, story in _heads(words):
         deed = _whole_by_itself(marked(head), read(head)) if MAY_HAVE_ONE.search(head) else None
         if deed is not None:
@@ -110,4 +112,4 @@ def _a_reminder(when: str, note: str, read: Callable[[str], Understanding]) -> D
     if not is_one or _IS_MORE.search(note.replace("没", "")):
         return None
     reminder = Reading(Intent.NOTIFY, {**found.readings[0].slots, "note": without_numbers(note)})
-    return DeedFirst(when, reminder, is_all_story="，" not in note)
+    return DeedFirst(when, reminder, is_all_story=not _ENDS_ITS_HEAD.search(note))

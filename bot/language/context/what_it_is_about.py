@@ -12,7 +12,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 MOST_PROBLEMS = 4
-_POINTS_AT_IT = phrase("[这那](?:[两三四五几俩]?[个件条项]|事|天)")
+_POINTS_AT_IT = phrase("[这那](?:[两三四五几俩]?[个件条项](?!支部|人|同志|书记|组)|事|天)")
 _URGES = "抓紧|尽快|赶紧|务必|最迟|到期|截止|麻溜|动静|就等|快点|[天号午周班一二三四五]之?前"
 _TURNS_AWAY = phrase("另外|对了|顺便|还有.{0,2}事")
 _STANDS_ALONE = phrase(
@@ -29,8 +29,9 @@ _ON_ITS_DAY = phrase(f"(?m)^({DAY})[^\n]*?({EVENT})")
 _ARE_TO_COME = "本支部的安排："
 
 _AS_WE_PUT_IT = phrase("关于(?P<about>[^，]+)，(?P<words>.+)")
+_IT_IS_ABOUT = phrase("[，。 ]*(?:我?说的)?是(?:关于)?([^，。]{2,24}?)(?:的事)?。?$")
 _HAS_NOTHING_TO_DO_WITH_IT = phrase(
-    "[跟和与]([^，。 ]{1,12}?)(?:没有?关系|无关)|不是(?:关于|说的?)([^，。 ]{1,12}?)(?:的事)?(?:[，。 ]|$)"
+    "[跟和与]([^，。 ]{1,12}?)(?:没有?关系|无关)|不是(?:关于|说的?)?([^，。 ]{1,12}?)(?:的事)?(?:[，。 ]|$)"
 )
 
 
@@ -78,13 +79,12 @@ def of_his_leave(word: WordToOne) -> About | None:
 
 
 def without_it(words: str, message: str) -> str:
-    """跟周五学习没关系: his words as they were before we had said what they are about; empty where he says something else."""
+    """跟周五学习没关系; 不是8号，是…的事: his words without what we have said they are about. Empty where he says something else."""
     found, denied = _AS_WE_PUT_IT.fullmatch(words), _HAS_NOTHING_TO_DO_WITH_IT.search(message)
-    return (
-        found["words"]
-        if found and denied and set(denied[1] or denied[2]) <= {*found["about"], *"这那个事儿"}
-        else ""
-    )
+    if not found or not denied or not set(denied[1] or denied[2]) <= {*found["about"], *"这那个事儿"}:
+        return ""
+    instead = _IT_IS_ABOUT.match(message, denied.end())
+    return f"关于{instead[1]}，{found['words']}" if instead else found["words"]
 
 
 def _if_it_goes_on(word: WordToOne, name: str, kind: _Kind, *, is_last: bool) -> About | None:
@@ -112,7 +112,7 @@ def _matters(question: Reading, asked: Said, answer: Said) -> Iterator[tuple[str
         yield f"{_problems(shown)}的延期申请", _MORE_TIME
     if "验" in words or (question.intent is Intent.QUERY_ITEMS and "待验收" in shown.partition("\n")[0]):
         yield f"{_problems(shown)}的验收", _VERIFYING
-    if question.intent is Intent.QUERY_ITEMS:
+    if question.intent is Intent.QUERY_ITEMS or _ITS_TEXT.match(shown):
         yield f"{_problems(shown)}的整改", _PROBLEMS
     if question.intent is Intent.QUERY_CALENDAR or _ARE_TO_COME in shown:
         yield _the_meeting(asked, answer), _MEETING

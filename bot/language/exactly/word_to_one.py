@@ -45,6 +45,7 @@ _ONLY_URGES = phrase(
 _BY_HIM = phrase("(?:(?<=[由等请让叫])|(?<=麻烦|[转交发]给|给过))[他她](?![们俩])")
 _OF_ANOTHER = phrase("[他她]")
 _BEGINS_WITH_ITS_POINT = phrase("我想[找约]您|[^，]+？")
+_ONLY_OF_DUES = phrase("(?:抓紧|赶[紧快]|尽快|把|[交收缴]|党费|一?下|了)*")
 _BY_HIS_NAME = phrase(f"(?<=[在给让由定放]){HIM}(?:同志)?")
 
 
@@ -64,7 +65,9 @@ class WordToOne:
 
     def is_as_well_said(self, read: str) -> bool:
         """In words of ours, which name their matter."""
-        return read.startswith("关于") or (read.startswith("请交") and len(self.words) <= 2 * SHORTEST)
+        return read.startswith("关于") or (
+            read.startswith("请交") and _ONLY_OF_DUES.fullmatch(self.words) is not None
+        )
 
     def in_full(self, as_read: str = "") -> str:
         """With as much of the story as is needed. A last clause that was left out `as_read` is not put back."""

@@ -29,7 +29,7 @@ from bot.language.plain_forms.sums import with_one_length
 from bot.language.plain_forms.talk import without_what_it_was_about
 from bot.language.plain_forms.titles import with_its_title_quoted
 from bot.language.plain_forms.turnout import as_a_plain_report
-from bot.language.plain_forms.who_did import with_one_list
+from bot.language.plain_forms.who_did import with_one_list, with_those_on_leave_last
 
 LONGEST = 200
 """Characters. Pasted minutes have labels and lines to go by."""
@@ -52,6 +52,7 @@ _OF_A_BRANCHS_LIFE = (
     with_the_same_session,
     without_what_it_was_about,
     with_one_list,
+    with_those_on_leave_last,
     with_names_first,
     with_all_who_were_away,
     as_on_leave,

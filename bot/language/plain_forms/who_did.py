@@ -154,3 +154,15 @@ _WAYS: tuple[tuple[str, Callable[[Said], str]], ...] = (
     ("签", _of_a_check_in),
     ("党费", _of_dues),
 )
+
+
+_BESIDE_THOSE_ON_LEAVE = phrase(
+    f"除了?请假的[和跟、](?P<who>{NAME}(?:[、和跟]?{NAME})*)(?:[以之]?外)?[， ]?(?:其[他余]人?)?都[来到]了"
+)
+
+
+def with_those_on_leave_last(said: Said) -> Said:
+    """除了请假的和于到都来了: he has not asked for any."""
+    if "请假的" not in said.text:
+        return said
+    return said.part(_BESIDE_THOSE_ON_LEAVE.sub(r"\g<who>没来，除了请假的都来了", said.text))
