@@ -19,7 +19,7 @@ _STANDS_ALONE = phrase(
     "办公室|来一[趟下]|找我|电话|吃饭|开庭|庭审|案[子件卷]|判决|值班|快递|生日|谢谢|辛苦|转正|入党|志愿|心得|述职|培训|评优|报名|思想汇报"
 )
 """Of the day's work or a matter of its own, whatever has been asked."""
-_ANY_MATTER = phrase("党费|假|[委大组活]会|学习|党[课日]")
+_ANY_MATTER = phrase("党费|假|[委大组活]会|学习|党[课日]|签到|补学")
 _A_PROBLEM = phrase("[0-9]号(?![之以]?前|到期|截止|一过)")
 _ANY_PROBLEM = phrase("号问题|整改|验收|延期|销号")
 
@@ -44,7 +44,7 @@ class _Kind:
     reminder: str = ""
 
 
-_DUES = _Kind(phrase(f"{_URGES}|[交缴收转补给齐欠钱催存]|现金|联系|名单"), _ANY_PROBLEM)
+_DUES = _Kind(phrase(f"{_URGES}|[交缴收转补给齐欠钱催存]|现金|联系|名单"), _ANY_PROBLEM, "dues")
 _LEAVE = _Kind(phrase(f"{_URGES}|批|同意|证明|票|出发|缺[勤席]|等着|看一?下"), _ANY_PROBLEM, "leave")
 _VERIFYING = _Kind(phrase(f"{_URGES}|[验看办缺]|材料|销号|结果"), _A_PROBLEM, "verifiers")
 _MORE_TIME = _Kind(phrase(f"{_URGES}|[批定]|结果|理由|同意|答复|汇总"), _A_PROBLEM, "extension")

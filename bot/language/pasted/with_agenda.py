@@ -33,6 +33,7 @@ _PUTS_RIGHT_OR_ASKS = phrase(
 _AND_TELL_THEM = phrase(
     "[，。 ](?:请|麻烦|帮我)*通知(?:一?下)?(?:大家|各位|全体|下去)?(?:支委|党员|同志)?们?(?:一[下声])?$"
 )
+_AS_DECIDED = "决议："
 _NO_WORDS = phrase("\\W")
 
 
@@ -79,7 +80,8 @@ def is_its_meeting(readings: Sequence[Reading], agenda: Agenda) -> bool:
 def is_as_good(usual: Slots, frame: Slots, shown: str, agenda: Agenda) -> bool:
     """It is `shown` with all the words and the same facts; or it has a fact that the frame has lost."""
     has_more = not _NOT_TO_BE_LOST.isdisjoint(usual.keys() - frame.keys())
-    return has_more or (is_the_same(usual, frame) and has_the_words([shown], agenda))
+    is_in_its_place = not agenda.has_decided or _AS_DECIDED in shown
+    return has_more or (is_the_same(usual, frame) and is_in_its_place and has_the_words([shown], agenda))
 
 
 def is_the_same(usual: Slots, frame: Slots) -> bool:

@@ -29,7 +29,7 @@ def dictated(message: str, before: str) -> str:
     if found is None or len(message) > LONGEST:
         return ""
     head, words, tail = found["head"], _CLOSES.sub("", found["words"].strip("。 ")), found["tail"]
-    is_a_sentence = f"“{words}" in message and "，" in words and bool(head or tail)
+    is_a_sentence = f"“{words}" in message and "，" in words
     if not (is_a_sentence or _OF_THE_WORDING.search(head + tail)):
         return ""
     if (
