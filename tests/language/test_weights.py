@@ -30,7 +30,7 @@ def test_messages_are_still_marked_and_read_as_when_they_were_learnt() -> None:
 
 def test_another_way_of_marking_is_noticed(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(
-        "bot.language.understand.mark_events",
+        "bot.language.marker.mark_events",
         lambda text, marks: events.mark_events(text.replace("党课", "课"), marks),
     )
     assert origin.drift() > MOST_DRIFT

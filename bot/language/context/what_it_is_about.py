@@ -1,8 +1,8 @@
 """党费还有谁没交 ‖ 催一下刘洋，今天交了: who gets the word has not seen the question, so it says what it is about [decision 237]."""
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass
-from re import Pattern
 
 from bot.language.context.replies import numbers_in, without_examples
 from bot.language.exactly.word_to_one import WordToOne
@@ -39,8 +39,8 @@ _HAS_NOTHING_TO_DO_WITH_IT = phrase(
 class _Kind:
     """Words that `go_on` with it after something else was said; words that have `named` one; our `reminder` of it."""
 
-    go_on: Pattern[str] | None
-    named: Pattern[str]
+    go_on: re.Pattern[str] | None
+    named: re.Pattern[str]
     reminder: str = ""
 
 
