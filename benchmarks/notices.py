@@ -25,7 +25,7 @@ class Mark(StrEnum):
     NOTHING = "nothing at all"
 
 
-def _mark(sent: Sequence[str], wanted: str, unwanted: str) -> Mark:
+def mark_of(sent: Sequence[str], wanted: str, unwanted: str) -> Mark:
     told = clean(" ".join(sent))
     if not sent:
         return Mark.NOTHING
@@ -41,7 +41,7 @@ def measured(
     for line in lines:
         name, message, wanted, unwanted = f"{line}\t".split("\t")[:4]
         answer, sent = words(court, name, message)
-        counted[mark := _mark(sent, wanted, unwanted)] += 1
+        counted[mark := mark_of(sent, wanted, unwanted)] += 1
         if misses and mark is not Mark.WHOLE:
             yield f"{mark.name} {name}：{message}\n    → {answer.partition('确认请回复')[0]!r} {sent[:1]}"
     yield f"{title:16}{counted.total():6}" + "".join(f"{counted[one]:19}" for one in Mark)

@@ -7,9 +7,18 @@ from collections.abc import Callable
 from functools import partial
 
 from bot.chat import Reply
-from bot.conversation import agenda_added, agenda_told, all_he_tells, deed_first, told_beside_it, word_to_one
+from bot.conversation import (
+    agenda_added,
+    agenda_told,
+    all_he_tells,
+    deed_first,
+    told_beside_it,
+    word_and_matter,
+    word_to_one,
+)
 from bot.conversation.hearing import Heard
 from bot.conversation.router import Message
+from bot.conversation.word_and_matter import Says
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -18,7 +27,7 @@ def answered(
     message: Message,
     heard: Heard,
     usual: Callable[[], Reply],
-    alone: Callable[[str], Reply],
+    alone: Says,
     work: Work,
     *,
     may_write: bool,
@@ -34,6 +43,7 @@ def answered(
         usual = partial(word_to_one.on_its_card, message, typed, usual, work, may_write=may_write)
         usual = partial(deed_first.on_its_card, message, usual, work, may_write=may_write)
         usual = partial(agenda_told.on_its_card, message, typed, usual, alone, work, may_write=may_write)
+        usual = partial(word_and_matter.answered, message, usual, alone, work, may_write=may_write)
         usual = partial(agenda_added.on_its_card, message, typed, usual, work, may_write=may_write)
     return told_beside_it.rather_than(usual(), message, alone, work, may_write=may_write)
 

@@ -192,3 +192,8 @@ def answers_before_its_card(shown: str) -> bool:
 
 def misses_a_name(shown: str) -> bool:
     return shown.startswith("名册里没有找到")
+
+
+def begin_alike(one: str, other: str) -> bool:
+    """Two receipts are of the same deed."""
+    return one.partition("，")[0] == other.partition("，")[0]

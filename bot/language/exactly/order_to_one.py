@@ -10,19 +10,19 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 MAY_BE_ONE = phrase(
-    "[告催问让叫喊说讲请戳敲转]|通知|知会|提个?醒|[带捎传].话|发.消息|[发带传]给|留个?言|招呼|汇报|[，。 ]要"
+    "[告催问让叫喊说讲请戳敲转]|通知|知会|提个?醒|[带捎传].话|发.消息|嘱咐|[发带传]给|留个?言|招呼|汇报|[，。 ]要"
 )
 HIM, PAUSES = "⢀", "，。；：！？~… "
 """He stands as one character, in whatever form his name is said."""
-_ONCE = "(?:一?[下哈]子?(?![午班周次个月星礼载发去])|一?声儿?|一[句遍回次])"
+_ONCE = "(?:一?[下哈]子?(?![午班周次个月星礼载发去回不乡])|一?声儿?|一[句遍回次])"
 _WHOM = f"(?:{HIM}|[他她](?![们俩的]))(?:同志|[姐哥]|老师|书记|本人)?"
-_PLEASE = f"(?:别忘了|直接|这[句个]话|这个?情况|悄悄|能不能|去|烦|[哦嗯那])*{PLEASE}去?"
+_PLEASE = f"(?:别忘了|另外?|然后|不过|对了|还有|[得也]|直接|这[句个]话|这个?情况|悄悄|能不能|去|烦|[哦嗯那])*{PLEASE}去?"
 _URGES = f"{URGES}|提个醒|戳|敲一敲|敲敲警钟"
-_LEAVES_WORD = "留个?言|打个招呼|汇报|请示|道个歉|这么说"
-_BEGINS = f"(?:^|(?<=[{PAUSES}])|(?<![跟和给问诉烦谢])(?=[你您]|[帮替]我|麻烦|劳驾))"
+_LEAVES_WORD = "说清楚|留个?言|打个招呼|汇报|请示|道个歉|这么说"
+_BEGINS = f"(?:^|(?<=[{PAUSES}])|(?<![跟和给问诉烦谢])(?=[你您]|[帮替]我|麻烦|劳驾|然后|还有你|再跟|顺便))"
 _ORDER = phrase(
-    f"{_BEGINS}{_PLEASE}(?:(?:(?P<urges>{_URGES})|{TELLS}|[发带传]给|[转回](?={HIM}[：一])|(?P<asks>问一?问|问|请示)){_ONCE}?{_WHOM}"
-    f"|[跟给和向同对]{_WHOM}(?:{SAYS}|{_LEAVES_WORD}|(?P<urges_him>{_URGES}))"
+    f"{_BEGINS}{_PLEASE}(?:(?:(?P<urges>{_URGES})|{TELLS}|嘱咐|告|[发带传]给|[转回](?={HIM}[：一])|(?P<asks>问一?问|问|请示)){_ONCE}?{_WHOM}"
+    f"|[跟给和向同对]{_WHOM}(?:{_LEAVES_WORD}|{SAYS}|(?P<urges_him>{_URGES}))"
     f"|{_WHOM}那[边里儿]{_PLEASE}(?:(?P<urges_there>{_URGES})|{TELLS}|{SAYS}|{_LEAVES_WORD})"
     f"|(?P<has>[让叫喊请]|(?<=[{PAUSES}])要){_WHOM})"
     f"(?![的和跟与及、了过{HIM}]|那边|说的|[他她]们){_ONCE}?(?:{ENDS}(?=[{PAUSES}]|就说|$))?[{PAUSES}]*(?:就?说(?![一说明])[，： ]?)?"

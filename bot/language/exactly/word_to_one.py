@@ -6,7 +6,7 @@ What follows the order is for him. What stands before it is, where it tells what
 from dataclasses import dataclass
 
 from bot.domain.people import Person
-from bot.language.exactly.order_to_one import HIM, PAUSES, order_to_one
+from bot.language.exactly.order_to_one import HIM, PAUSES, OrderToOne, order_to_one
 from bot.language.exactly.relaying import to_him, without_asides
 from bot.language.exactly.words_and_order import is_said_to_us
 from bot.language.marking.mood import forwarded
@@ -96,10 +96,18 @@ class WordToOne:
 
 def word_to_one(said: Said) -> WordToOne | None:
     """None where several are told, or the message is more than that."""
+    order = its_order(said)
+    return order and word_of(order, is_to_the_letter="：" in said.words)
+
+
+def its_order(said: Said) -> OrderToOne | None:
     if len(said.words) > LONGEST or _NEEDS_MORE_CARE.search(said.words, 1) or forwarded(said.source):
         return None
-    order = order_to_one(said)
-    if order is None or _ANOTHER_MATTER.search(order.behind) or _WOULD_YOU.fullmatch(order.behind):
+    return order_to_one(said)
+
+
+def word_of(order: OrderToOne, *, is_to_the_letter: bool = False) -> WordToOne | None:
+    if _ANOTHER_MATTER.search(order.behind) or _WOULD_YOU.fullmatch(order.behind):
         return None
     if order.how != "asks" and _ASKS_US.search(order.behind):
         return None
@@ -108,7 +116,7 @@ def word_to_one(said: Said) -> WordToOne | None:
     until = next((at for at, one in enumerate(clauses) if at and is_said_to_us(one)), len(clauses))
     words = "".join(one for one in clauses[:until] if not is_said_to_us(one))
     story = (one.strip(PAUSES) for one in _CLAUSE.findall(without_asides(order.before)))
-    return WordToOne(order.whom, order.how, tuple(story), words.strip(_EDGES), "：" in said.words)
+    return WordToOne(order.whom, order.how, tuple(story), words.strip(_EDGES), is_to_the_letter)
 
 
 def _tells_of_it(clause: str, *, is_needed: bool) -> bool:
