@@ -15,17 +15,18 @@ from bot.language.phrase import phrase
 
 A_MATTER, A_WORD = 3, 4
 _TURNS = phrase(
-    f"[。；？][{PAUSES}]*(?:另外?请?|还有|对了|顺便|再)?[， ]*|[， ]*(?:然后|另外|顺便|对了|再(?=记))[， ]*"
+    f"[。；？][{PAUSES}]*(?:另外?请?|还有|对了|顺便|再)?[， ]*|[， ]*(?:然后|另外|顺便|对了|再(?=记|安排|排))[， ]*"
 )
 _NEXT_CLAUSE = phrase("[， ]+|(?<=.{4})(?=[他她]的假)")
 _RULES = phrase("[批准驳依]|同意|退回|通过|销")
 _HAS_IT_PUT_DOWN = phrase(
-    "[， ](?:先|给|你|帮我)*(?:[记排录登](?:上|一下|进去)|登记|记志愿服务)[吧啊]?。?$|(?:[收交]齐了?|(?:提前|推迟|改|挪)到[^，]+)。?$"
+    "(?:先|给|你|帮我|[， ])+(?:[记排录登](?:上|一下|进去)|登记(?:一下)?|记志愿服务)[吧啊]?。?$|(?:[收交]齐了?|(?:提前|推迟|改|挪)到[^，]+)。?$"
 )
 _OPENS_A_MATTER = phrase("[今明昨前后本这上下0-9]|.{1,3}支部|支委会|党[员课费]")
 _NAMES_WHAT = phrase("[0-9]号|支部")
-_ITS_HEAD = phrase("^(?:这次的?假?|假)")
+_ITS_HEAD = phrase("^(?:这[次回]的?假?|假)")
 _LOOKS_IT_UP = phrase("查|看[看一下]|给我|发我|列[一下出]")
+_IS_APART = phrase("[。；][^，。]*$|(?:另外|顺便|对了|然后)[^，。]*$")
 _HE = phrase("[他她](?![们俩])")
 _ONLY_LEADS_ON = phrase(f"(?:[{PAUSES}]+|另外|然后|顺便|对了|还有|不过|[再先])*$")
 _WAS_PUT_DOWN = phrase(f"(?:[记录登](?:上|一下)|登记)[{PAUSES}]*$")
@@ -46,7 +47,9 @@ _TELL_WHAT_HAPPENED = frozenset(
 
 @dataclass(frozen=True, slots=True)
 class BesideAWord:
-    """The words of the `matter`. `is_apart`: a full stop parts it from the `word`. `must_rule`: it is one only as a verdict."""
+    """The words of the `matter`. Its `word` is for their secretary where it is for nobody by name.
+
+    `is_apart`: a full stop parts it from the `word`. `must_rule`: it is one only as a verdict."""
 
     matter: str
     word: WordToOne
@@ -64,7 +67,7 @@ class BesideAWord:
             return _OF_HIS_LEAVE.search(self.word.words) is None
         if deed.intent is Intent.LOG_TALK:
             is_his_partner = self.word.whom is not None and self.word.whom.name in self.matter
-            return _WAS_PUT_DOWN.search(self.matter) is not None or (not is_his_partner and self._is_plain)
+            return _WAS_PUT_DOWN.search(self.matter) is not None or not is_his_partner
         return deed.intent in _TAKE_ANY_WORD or (deed.intent in _TELL_WHAT_HAPPENED and self._is_plain)
 
     @property
@@ -79,13 +82,15 @@ class BesideAWord:
 def beside_a_word(said: Said) -> Iterator[BesideAWord]:
     """Each way in which the message may be such a two, the likelier first."""
     order = its_order(said)
-    if order is None or order.whom is None:
+    if order is None or not (order.whom or order.is_to_their_secretary):
         return
-    name = order.whom.name
+    name = order.whom.name if order.whom else ""
     before = _ONLY_LEADS_ON.sub("", order.before, count=1).replace(HIM, name)
     asks = "？" * order.before.rstrip().endswith("？")
     if len(before) >= A_MATTER and (word := _as_a_word(order, order.behind)):
-        yield BesideAWord(before + asks, word, is_apart=order.before.rstrip().endswith(("。", "；")))
+        yield BesideAWord(
+            before + asks, word, is_apart=_IS_APART.search(order.before + order.head) is not None
+        )
     if len(before) < A_MATTER and "：" not in said.words:
         for end, begins, must_rule in _where_it_may_end(order.behind):
             matter = order.behind[begins:].rstrip("。")

@@ -18,7 +18,7 @@ LONGEST, SHORTEST, A_SENTENCE = 100, 3, 10
 _EDGES = PAUSES.replace("？", "")
 _CLAUSE = phrase(f"[^{PAUSES}]+[{PAUSES}]*")
 _NEEDS_MORE_CARE = phrase(
-    "除[了外]|不对|[说打]错|算了|提醒我|\n|“|[点号天]再?[发告提]|(?:别|不[用要必])再?(?:告诉|通知|催|提醒|跟)"
+    "除[了外]|不对|[说打]错|算了|提醒我|\n|“|[点号天]再?(?:发(?![给言展现])|告诉|提醒)|(?:别|不[用要必])再?(?:告诉|通知|催|提醒|跟)"
 )
 """He puts himself right, it is quoted, or is to go out later."""
 _ANOTHER_MATTER = phrase("[，。； ](?:另外|对了|顺便|还有|再|然后)")
@@ -97,7 +97,8 @@ class WordToOne:
 def word_to_one(said: Said) -> WordToOne | None:
     """None where several are told, or the message is more than that."""
     order = its_order(said)
-    return order and word_of(order, is_to_the_letter="：" in said.words)
+    is_one = order is not None and not order.is_to_their_secretary
+    return word_of(order, is_to_the_letter="：" in said.words) if order and is_one else None
 
 
 def its_order(said: Said) -> OrderToOne | None:

@@ -74,7 +74,8 @@ _OF_NO_ROLL, _OF_A_ROLL = (
     phrase(f"{LEAVE}|{ABSENT}|{NAME}[、和跟]|、{NAME}|谈[心话了]"),
 )
 _BEGINS_A_LEAVE = phrase("(?:[今明后]天|[下本这]?周[一二三四五])[^，。]{0,8}请个?假")
-_WHOM_TO_TELL = phrase("(?:通知|告诉|转告|让|提醒(?:一下)?|[催问]一?下?)$")
+_WHOM_TO_TELL = phrase("(?:通知|告[诉知]|转告|[让叫喊]|嘱咐|(?<![申邀聘])请|提醒(?:一下)?|[催问]一?下?)$")
+_IS_TOLD = phrase("[跟给和向]..(?:同志)?(?:[说讲]|[带捎].话|留个?言|发个?[消信]息)")
 _TELLS = phrase(".{0,4}(?:通知|告[诉知]|转告|提醒|[跟给][^，。]{4,16}说)")
 _AND = ("、", "和", "跟")
 _IS_SOMEBODY = phrase(
@@ -178,7 +179,8 @@ class Directory:
             return True
         last_of_them = before == "、" and text.startswith("：", at + len(words))
         in_a_row = _TELLS.match(text) is not None and self._is_beside_another(text, at, at + len(words))
-        if not own and (_WHOM_TO_TELL.search(text, 0, at) or last_of_them or in_a_row):
+        is_told = _WHOM_TO_TELL.search(text, 0, at) or _IS_TOLD.match(text, max(at - 1, 0))
+        if not own and (is_told or last_of_them or in_a_row):
             return True
         return own or (
             len(words) > 2 and (words[0] not in _NOT_A_NAME or BOUNDARY.search(text[:at]) is not None)
