@@ -15,12 +15,12 @@ from bot.language.phrase import phrase
 
 A_MATTER, A_WORD = 3, 4
 _TURNS = phrase(
-    f"[。；？][{PAUSES}]*(?:另外?请?|还有|对了|顺便|再)?[， ]*|[， ]*(?:然后|另外|顺便|对了|再(?=记|安排|排))[， ]*"
+    f"[。；？][{PAUSES}]*(?:另外?请?|还有|对了|顺便|再)?[， ]*|[， ]*(?:然后|另外|顺便|对了|再(?=记|安排|排|给我|帮我|看看|查))[， ]*"
 )
 _NEXT_CLAUSE = phrase("[， ]+|(?<=.{4})(?=[他她]的假)")
 _RULES = phrase("[批准驳依]|同意|退回|通过|销")
 _HAS_IT_PUT_DOWN = phrase(
-    "(?:先|给|你|帮我|[， ])+(?:[记排录登](?:上|一下|进去)|登记(?:一下)?|记志愿服务)[吧啊]?。?$|(?:[收交]齐了?|(?:提前|推迟|改|挪)到[^，]+)。?$"
+    "(?:先|给|你|帮我|[， ])+(?:[记排录登](?:上|一下|进去)|登记(?:一?下)?|建上|记志愿服务)[吧啊]?。?$|(?:[收交]齐了?|(?:提前|推迟|改|挪)到[^，]+)。?$"
 )
 _OPENS_A_MATTER = phrase("[今明昨前后本这上下0-9]|.{1,3}支部|支委会|党[员课费]")
 _NAMES_WHAT = phrase("[0-9]号|支部")
@@ -67,7 +67,7 @@ class BesideAWord:
             return _OF_HIS_LEAVE.search(self.word.words) is None
         if deed.intent is Intent.LOG_TALK:
             is_his_partner = self.word.whom is not None and self.word.whom.name in self.matter
-            return _WAS_PUT_DOWN.search(self.matter) is not None or not is_his_partner
+            return _WAS_PUT_DOWN.search(self.matter) is not None or self.is_apart or not is_his_partner
         return deed.intent in _TAKE_ANY_WORD or (deed.intent in _TELL_WHAT_HAPPENED and self._is_plain)
 
     @property
