@@ -14,7 +14,8 @@ from bot.conversation.handling import Unwanted, together
 from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, tried
 from bot.conversation.yes_by_name import as_shown
-from bot.language.cards.each_row import OfARow, RowFate, of_each_row
+from bot.language.cards.several.each_row import OfARow, RowFate, of_each_row
+from bot.language.cards.several.on_a_row import PROBLEMS
 from bot.language.context import how_it_went
 from bot.language.intents import Reading
 from bot.language.slots.nudging import WORDS
@@ -34,11 +35,13 @@ class RowApart:
     def answered(self) -> Reply | None:
         """None unless every matter that he would change is changed."""
         message = self.message
-        may_be = self.card.readings[1:] and not (message.tap or message.quoted or message.address.chat)
+        has_rows = self.card.readings[1:] or waiting.waits(self.card).readings[0].intent in PROBLEMS
+        may_be = has_rows and not (message.tap or message.quoted or message.address.chat)
         shown = as_shown(self.card, self.work) if may_be else None
         if shown is None or not shown.is_in_sight or message.at - self.card.asked_at > waiting.JUST:
             return None
-        told = of_each_row(message.reader.marked(message.text, message.sender, message.at), shown)
+        marked = partial(message.reader.marked, speaker=message.sender, at=message.at)
+        told = of_each_row(marked(message.text), shown, marked)
         with suppress(Unwanted), self.work.savepoint():
             now = [one for at, row in enumerate(shown.readings) for one in self._after(row, told.get(at))]
             if not told or not now:
@@ -50,8 +53,9 @@ class RowApart:
         """Its clauses as one message, or one by one: whichever changes more."""
         if told is None or told.fate is not RowFate.CHANGES:
             return [] if told is not None and told.fate is RowFate.GOES else [row]
-        ways = dict.fromkeys([("，".join(told.clauses),), told.clauses])
-        now = max((self._changed(row, messages) for messages in ways), key=partial(_differences, row))
+        ways = dict.fromkeys([("，".join(told.clauses),), told.clauses] if told.clauses else [()])
+        tries = (self._changed(row, [*told.orders, *messages]) for messages in ways)
+        now = max(tries, key=partial(_differences, row))
         if not _differences(row, now):
             raise Unwanted
         return [now]

@@ -1,0 +1,181 @@
+"""中间那个; 1和3; 李强那个; 公开栏; 其余两条: the rows that a clause speaks of."""
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from bot.language.cards.drafting.values import Marked
+from bot.language.cards.several.on_a_row import MEETINGS, Fact, OnARow
+from bot.language.cards.shown import ANY_NOUN, Shown
+from bot.language.intents import Intent
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, ITEM, NAME, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.numbers import small
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.text.likeness import telling_pairs
+
+Rows = frozenset[int]
+THE_OTHERS: Rows = frozenset({-1})
+"""Which they are is known when the whole message has been read."""
+
+_N, _ONE, _AND = "[1-4一二三四]", "[条个项场次](?!月|星期|礼拜|小组|支部|期限|时间)", "[、和跟与]"
+_THAT_ONE = f"(?:的?[那这]一?[个次条场项回]?(?:会|问题|事)?|的?(?:里[头面]?|上(?![午课]))|的(?:事|活儿?)?)"
+_BY_PLACE = (
+    f"第(?P<places>{_N}(?:(?:{_ONE})?{_AND}?第?{_N}){{0,2}}){_ONE}"
+    f"|(?:(?P<end>最?后|前|头)[面头边]?(?:[那这]?(?P<many>[一两二三23])|[那这])|(?P<middle>中间的?[那这]?一?)){_ONE}"
+    "|(?P<which>[前后])者"
+)
+_BY_NUMBER = f"(?<![0-9十月到成为至])(?:问题)?(?P<items>(?:[1-9一二三四]号?{_AND}){{0,2}}[1-9一二三四])号(?!之?前)"
+_BARE = (
+    f"^(?P<first>去掉|删[掉除]|不要)?(?P<bare>{_N}(?:{_AND}{_N}){{0,2}})"
+    "(?(first)$|(?=都?(?:一般|较重|严重|[改算定]|不[变动要记]|还是|去掉|删|撤)|(?<![0-9])[0-9]))"
+)
+_IN_WORDS = phrase(f"{_BARE}|(?:{_BY_PLACE}|{_BY_NUMBER})(?:{ANY_NOUN})?{_THAT_ONE}?")
+_OTHERS = phrase(
+    "(?:其[余他它]|剩[下余]|别的|另外?(?=[那一两俩]))的?[那这]?(?:[一两二三几][条个项场次位]|俩|[条个场](?<=[那这].))?(?:会|问题)?的?"
+)
+_ALL = phrase(
+    "(?:[这那]?(?:[两二三几][条个项场次位]会?|[俩仨])也?)?(?:全都|全部|都|(?<![安齐完])全(?![员院体年天])|统一|整体|一律|各(?![自位])|每[人个条场项]都?)"
+)
+_A_MEETING = phrase(f"(?:{DAY}的?)?(?P<event>{EVENT}|大会|上课(?=[那这的]))(?:那天|{_THAT_ONE})?")
+_BY_ITS_KIND = phrase(
+    f"(?:[那把就哦]|[光只][留要])*(?:[那这](?:{NUMBER}|一)?[个条])?"
+    f"(?P<noun>{ANY_NOUN})(?!一?下|大家|全|{NAME}|[他她我]){_THAT_ONE}?"
+)
+_BY_A_FACT = phrase(
+    f"(?P<before>(?:[那把就哦给]|[光只][留要记]|就?是|除了|不是)*)"
+    f"(?:(?P<mark>{DAY}|{PERIOD}|{PART}|{TIME}|{NAME}|{BRANCH}|{ITEM})|(?P<words>一般|较重|严重|{NUMBER}))"
+    f"(?P<that>{_THAT_ONE})?"
+)
+_BY_ONE_CHARACTER = phrase("(?:涉及|关于)?(?P<it>[一-鿿])[子儿]?(?=的?[那这][条个项]|的事)")
+_ANOTHER_NAME = {"大会": "branch_assembly", "上课": "party_lecture"}
+_OF_ANY_CHANGE = phrase("一般|较重|严重|期限|[时日]间|日期|负责|责任|完成|提前|之前|程度|[改换]|月底|下周")
+
+
+class Calling(NamedTuple):
+    """No `rows`: it calls none. `words`: all but the call. Not `outright`: by a word or a fact that it happens to have."""
+
+    rows: Rows
+    words: str
+    is_outright: bool = True
+
+
+@dataclass(frozen=True, slots=True)
+class CardRows:
+    card: Shown
+    rows: Sequence[OnARow]
+    marked: Marked
+
+    def called_in(self, clause: str) -> list[Calling]:
+        """What is dictated may turn from one row to the next without a pause."""
+        placed = [(one, rows) for one in _IN_WORDS.finditer(clause) if (rows := self._in_words(one))]
+        if placed:
+            return list(_cut(clause, placed, str))
+        said = self.marked(clause)
+        named = [(one, rows) for one in _A_MEETING.finditer(said.text) if (rows := self._meeting(one, said))]
+        if named:
+            return list(_cut(said.text, named, said.marks.plain))
+        if others := _OTHERS.match(clause):
+            return [Calling(THE_OTHERS, clause[others.end() :])]
+        return [self._by_kind(said) or self._by_fact(said) or self._by_matter(clause) or self._all(clause)]
+
+    def _one(self, fits: Callable[[OnARow], object]) -> Rows:
+        return _if_one({at for at, row in enumerate(self.rows) if fits(row)})
+
+    def _in_words(self, found: re.Match[str]) -> Rows:
+        many, items = len(self.rows), [row.item for row in self.rows]
+        if found["middle"]:
+            return frozenset({1} if many == 3 else ())
+        if end := found["end"] or found["which"]:
+            count = min(small(found["many"] or "一"), many)
+            return frozenset(range(many - count, many) if "后" in end else range(count))
+        numbers = [small(one) for one in re.findall("[1-9一二三四]", found["places"] or found["items"] or found["bare"])]
+        if found["items"] or (found["bare"] and all(items)):
+            are_on_it = all(items.count(str(one)) == 1 for one in numbers)
+            return frozenset(items.index(str(one)) for one in numbers if are_on_it)
+        return frozenset(one - 1 for one in numbers if max(numbers) <= many)
+
+    def _meeting(self, found: re.Match[str], said: Said) -> Rows:
+        event = _ANOTHER_NAME.get(found["event"]) or said.part(found["event"]).event_code()
+        rows = {at for at, one in enumerate(self.card.readings) if event and one.slots.get("event") == event}
+        return _if_one(rows)
+
+    def _by_kind(self, said: Said) -> Calling | None:
+        found = _BY_ITS_KIND.match(said.text)
+        rows = _if_one(self.card.rows_called(found["noun"])) if found else None
+        return Calling(rows, _without(said, found.start("noun"), found.end())) if found and rows else None
+
+    def _by_fact(self, said: Said) -> Calling | None:
+        found = _BY_A_FACT.match(said.text)
+        fact = said.part(found["mark"] or found["words"]) if found else None
+        if found is None or fact is None:
+            return None
+        is_a_mark = re.fullmatch(f"{NAME}|{BRANCH}|{ITEM}", fact.text)
+        rows = _if_one(self.card.rows_with(fact)) if is_a_mark else self._one(lambda row: _has(row, fact))
+        if rows and (found["that"] or re.fullmatch(ITEM, fact.text)):
+            return Calling(rows, _without(said, found.end("before"), found.end()))
+        if not rows or not (found["before"] or said.text[found.end() :]):
+            return None
+        is_who_was_away = fact.known() and self.rows[min(rows)].intent is not Intent.PLAN_ITEM
+        if is_who_was_away and not said.text.startswith(("换", "改"), found.end()):
+            return None
+        return Calling(rows, _without(said, found.end("before"), found.end()), is_outright=False)
+
+    def _by_matter(self, clause: str) -> Calling | None:
+        matters = [row.matter for row in self.rows]
+        telling = [telling_pairs(one, matters[:at] + matters[at + 1 :]) for at, one in enumerate(matters)]
+        heard = [[one for one in its if one in clause and not _OF_ANY_CHANGE.search(one)] for its in telling]
+        most = max(map(len, heard))
+        rows = _if_one({at for at, its in enumerate(heard) if len(its) == most > 0})
+        if not rows and (found := _BY_ONE_CHARACTER.match(clause)):
+            rows = self._one(lambda row: found["it"] in row.matter or (found["it"] == "钱" and "费" in row.matter))
+        return Calling(rows, clause, is_outright=False) if rows else None
+
+    def _all(self, clause: str) -> Calling:
+        found = _ALL.search(clause)
+        is_of_one_kind = len({row.intent for row in self.rows}) == 1 and self.rows[0].facts
+        if found is None or not is_of_one_kind:
+            return Calling(frozenset(), clause)
+        words = clause[: found.start()] + clause[found.end() :]
+        return Calling(frozenset(self.card.rows), words, is_outright=False)
+
+
+def _if_one(rows: set[int]) -> Rows:
+    return frozenset(rows if len(rows) == 1 else ())
+
+
+def _without(said: Said, start: int, end: int) -> str:
+    return said.marks.plain(said.text[:start] + said.text[end:])
+
+
+def _cut(
+    text: str, calls: Sequence[tuple[re.Match[str], Rows]], plain: Callable[[str], str]
+) -> Iterator[Calling]:
+    """The words before the first call belong to it; calls that 和 joins are one."""
+    before = text[: calls[0][0].start()] + (calls[0][0].groupdict().get("first") or "")
+    rows: Rows = frozenset()
+    for (found, its), end in zip(calls, [*(one.start() for one, _ in calls[1:]), len(text)], strict=True):
+        rows, behind = rows | its, text[found.end() : end]
+        if end == len(text) or not re.fullmatch(f"{_AND}?", behind):
+            yield Calling(rows, plain(before + behind))
+            rows, before = frozenset(), ""
+
+
+def _has(row: OnARow, fact: Said) -> bool:
+    """A day, a month, an hour, a time of day, a severity, or the number of a room or a day."""
+    day, hour = row.day, row.facts.get(Fact.HOUR, "")
+    if not ANY_MARK.fullmatch(fact.text):
+        return row.facts.get(Fact.GRADE) == fact.words
+    if number := fact.first(NUMBER):
+        return fact.words in row.facts.get(Fact.PLACE, "") or (day is not None and day.day == number > 9)
+    if time := fact.time():
+        return bool(hour) and int(time.at[:2]) % 12 == int(hour[:2]) % 12 and time.at[2:] == hour[2:]
+    if fact.first(PART):
+        return row.intent in MEETINGS and bool(hour) and (hour < "12") == fact.words.startswith(("上", "早"))
+    named = fact.first(DAY)
+    if day is not None and named is not None and named.day and not named.month:
+        return bool(named.day == day.day)
+    spans = filter(None, map(fact.aside().span, (Tense.PAST, Tense.FUTURE)))
+    return day is not None and any(one["from"] <= str(day) <= one["to"] for one in spans)

@@ -1,0 +1,200 @@
+"""主题党日改21号，支委会不变; 转告那条不要: a message to a card of several matters, cut by the matter it speaks of [decision 219]."""
+
+from dataclasses import dataclass, field
+from enum import Enum, auto
+from typing import NamedTuple
+
+from bot.language.cards.drafting.values import Marked
+from bot.language.cards.several.calling import THE_OTHERS, Calling, CardRows, Rows
+from bot.language.cards.several.on_a_row import PROBLEMS, Facts, rows_of
+from bot.language.cards.several.wanted import as_on, is_worked_out, wanted_on
+from bot.language.cards.shown import ANY_NOUN, Shown
+from bot.language.marking.marks import ANY_MARK
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+LONGEST, MOST_CLAUSES = 120, 10
+_CLAUSE = phrase("(?:“[^”]*”|[^，。；！~ ])+")
+_WITHOUT_A_PAUSE = phrase(
+    f"(?<=[发记要]了)(?=(?:{ANY_NOUN}|支委会|党员大会|党课|主题党日)[那这])|然后|(?<=[^，不]{{2}})[哎嗯]?不[对行]|(?<=[^，])那就"
+    "|(?<=有个[庭会])|(?<=了)(?=[给换])|(?<=[^，])(?=别的|其[他它余]|人都)|\\[[^]]{1,4}]"
+)
+_IN_PASSING = phrase("(?:抱歉|不好意思|不对|[改弄搞说写]?错了|等会?儿?|一?下|重说|我再想想|[哦嗯哎啊呃呀好行对的了吧])+")
+_LEADS_IN = phrase("^(?:另外|还有|不过|但是?|就是|我再想想啊?|那个?(?!天)|[把哦呃])+")
+_ONLY = phrase("(?:[光只就]?保?留|[光只](?:[要记排发开]|登记))(?:就[行好])?[了吧]*")
+_GOES = phrase(
+    "(?:[这那][条个次回]|[就先也还是]|口头提醒.)*"
+    "(?:(?:不[要用必]?|别)(?:另外|单独|再|往上)*(?:[发记开上提写排]|登记?|安排|(?<=要|用))|[去拿划删撤](?:掉|去|下来)|删除?|撤销?|取消|算了)[了吧啊啦]*"
+)
+_STAYS = phrase(
+    "除了|(?:[就也都]|时间|日[期子]|期限|程度|地点|人)*"
+    "(?:不[变动换]|(?:不用|别)[改动]|照[旧常发]|保持不变|没[问错]题?|是?对(?:的|着呢)?|留着|保留|[发记]?就?行|就这样|[oO][kK])[了吧啊]*"
+)
+_A_REASON = phrase(
+    "^不是[^，]{1,5}$|不是有|不是他们|有个?[庭会事]|审委会|太[早晚远近碎紧赶忙]|来[不得]及|[等赶用算]不[到上了]|忙|事儿?多|我.{0,4}去|出差|开庭|没空"
+    "|不合适|不热|卡着|还得|再说$|[弄搞整说写填记]反|[补改]一下$"
+)
+_MAY_CHANGE = phrase("[改换加补添“：]|^就?[写说]|到齐|齐的|请假|没[来到]|缺|参加|主[题讲持]|议题|地点|[室厅]|一般|较重|严重|立行")
+_ANOTHER_MATTER = phrase("再[加记补]|[加还]有?一[条个]|通知|告诉|提醒(?!过)|催|转告|[吗么]$")
+_IN_OTHER_WORDS = phrase("把“?(?P<old>[^，。“”]{2,30}?)”?[改换][成为]")
+_BACK_TO = phrase("^(?:恢复|还原|改回)[为成到]?")
+_LIKE = phrase("[跟和与](?P<other>[^，跟和与]{2,8}?)(?:放在?|是|定在?)?(?P<how>一样|同一天|一天|一个(?:期限|时间|地方))")
+_SWAPPED = phrase("[弄搞整说写填记]反了|对调|调个个|互换|[调换](?:一下|过来)$")
+_IN_TURN = phrase("(?P<lead>[^，。]{0,4}?)(?:依次|分别)(?P<values>[^。]+)。?")
+_BETWEEN_VALUES = phrase("[、和， ]")
+
+
+class RowFate(Enum):
+    GOES = auto()
+    STAYS = auto()
+    CHANGES = auto()
+
+
+class OfARow(NamedTuple):
+    """What changes it, as it would be said of a card with nothing else on it: plain `orders`, and `clauses` of his own."""
+
+    fate: RowFate
+    orders: tuple[str, ...] = ()
+    clauses: tuple[str, ...] = ()
+
+
+@dataclass(slots=True)
+class _SaidOfIt:
+    wanted: Facts = field(default_factory=dict)
+    clauses: list[str] = field(default_factory=list)
+    goes: bool = False
+
+
+class _NotOfRowsError(Exception):
+    """A part of the message is of no row, and no mere remark."""
+
+
+def of_each_row(said: Said, card: Shown, marked: Marked) -> dict[int, OfARow]:
+    """Nothing where he asks, speaks of something else too, or leaves all as it is."""
+    is_of_one = len(card.readings) == 1
+    if len(said.words) > LONGEST or said.puts_a_question:
+        return {}
+    if is_of_one and not (card.readings[0].intent in PROBLEMS and is_worked_out(said)):
+        return {}
+    telling = _Telling(CardRows(card, rows_of(card, marked), marked))
+    try:
+        telling.hear(said.words)
+    except _NotOfRowsError:
+        return {}
+    fates = {at: telling.fate_of(at) for at in card.rows}
+    return fates if any(one.fate is not RowFate.STAYS for one in fates.values()) else {}
+
+
+class _Telling:
+    """A clause that calls no row goes on with those that were called last."""
+
+    def __init__(self, card: CardRows) -> None:
+        self._card, self._told = card, [_SaidOfIt() for _ in card.rows]
+        self._all = frozenset(range(len(card.rows)))
+        self._in_hand: Rows = self._all if len(card.rows) == 1 else frozenset()
+        self._named: Rows = frozenset()
+        self._alone: Rows = frozenset()
+
+    def hear(self, words: str) -> None:
+        clauses = _CLAUSE.findall(_WITHOUT_A_PAUSE.sub("，", words) if "“" not in words else words)
+        if len(clauses) > MOST_CLAUSES:
+            raise _NotOfRowsError
+        if self._each_in_turn(words):
+            return
+        for clause in clauses:
+            if not _IN_PASSING.fullmatch(clause):
+                self._hear(clause)
+        if len(self._told) == 2 and _SWAPPED.search(words) and all(one == _SaidOfIt() for one in self._told):
+            one, other = self._card.rows
+            self._told = [_SaidOfIt(as_on(other, one, words)), _SaidOfIt(as_on(one, other, words))]
+
+    def fate_of(self, at: int) -> OfARow:
+        told = self._told[at]
+        orders = tuple(self._card.rows[at].orders(told.wanted))
+        if (told.goes and not orders) or (self._alone and at not in self._alone):
+            return OfARow(RowFate.GOES)
+        if told.goes:
+            return OfARow(RowFate.CHANGES)  # he wants both: nothing comes of that
+        return OfARow(RowFate.CHANGES if orders or told.clauses else RowFate.STAYS, orders, tuple(told.clauses))
+
+    def _each_in_turn(self, words: str) -> bool:
+        found = _IN_TURN.fullmatch(words)
+        values = _BETWEEN_VALUES.split(found["values"]) if found else []
+        if len(values) != len(self._told):
+            return False
+        for told, row, value in zip(self._told, self._card.rows, values, strict=True):
+            told.wanted = wanted_on(row, self._card.marked(value))
+            if not told.wanted:
+                raise _NotOfRowsError
+        return True
+
+    def _hear(self, clause: str) -> None:
+        like = _LIKE.search(clause)
+        model = self._card.called_in(like["other"])[0].rows if like else frozenset()
+        if like and len(model) == 1 and model != THE_OTHERS:
+            self._like(min(model), clause[: like.start()], clause)
+        elif (quoted := self._row_quoted(clause)) is not None:
+            self._in_hand = frozenset({quoted})
+            self._told[quoted].clauses.append(clause)
+        else:
+            for calling in self._card.called_in(clause):
+                self._of(calling, clause)
+
+    def _like(self, model: int, before: str, clause: str) -> None:
+        called = self._card.called_in(before)[0].rows if before else None
+        self._in_hand = (called or self._in_hand or self._all) - {model}
+        for at in self._rows_in_hand():
+            self._told[at].wanted |= as_on(self._card.rows[model], self._card.rows[at], clause)
+
+    def _row_quoted(self, clause: str) -> int | None:
+        """The one that has the words which are to go."""
+        found = _IN_OTHER_WORDS.match(clause)
+        texts = (
+            {str(one.slots.get(name, "")) for name in ("words", "text", "note", "topic")}
+            for one in self._card.card.readings
+        )
+        rows = [at for at, its in enumerate(texts) if found and any(found["old"] in one for one in its)]
+        return rows[0] if len(rows) == 1 else None
+
+    def _rows_in_hand(self) -> Rows:
+        return self._all - self._named if self._in_hand == THE_OTHERS else self._in_hand
+
+    def _of(self, calling: Calling, clause: str) -> None:
+        words = _LEADS_IN.sub("", calling.words)
+        is_a_reason = _A_REASON.search(words if calling.is_outright else clause) is not None
+        if calling.rows == self._all and not calling.is_outright:
+            if is_a_reason or _STAYS.fullmatch(words):
+                return
+            self._in_hand = self._in_hand if len(self._rows_in_hand()) > 1 else self._all
+        elif calling.rows and (calling.is_outright or not self._is_still_open()):
+            self._in_hand = calling.rows
+            self._named |= calling.rows - THE_OTHERS
+        elif calling.rows:
+            words = clause
+        if not words or _STAYS.fullmatch(words):
+            return
+        if self._in_hand and (_ONLY.fullmatch(words) or (words == "确认" and words != clause)):
+            self._alone |= self._rows_in_hand()
+        elif self._in_hand and _GOES.fullmatch(words) and (calling.rows or words != "算了"):
+            for at in self._rows_in_hand():
+                self._told[at].goes = True
+        elif not is_a_reason:
+            self._change(words, is_called=bool(calling.rows) and calling.is_outright)
+
+    def _is_still_open(self) -> bool:
+        """A row was called in the clause before, and nothing has been said of it."""
+        return len(self._in_hand) == 1 and self._in_hand != THE_OTHERS and False
+
+    def _change(self, words: str, *, is_called: bool) -> None:
+        said = self._card.marked(words)
+        may_change = ANY_MARK.search(said.text) or _MAY_CHANGE.search(words)
+        if not self._in_hand and (may_change or _ANOTHER_MATTER.search(words)):
+            raise _NotOfRowsError
+        for at in self._rows_in_hand():
+            row = self._card.rows[at]
+            if row.facts and not is_called and _ANOTHER_MATTER.search(words):
+                raise _NotOfRowsError
+            if wanted := wanted_on(row, said):
+                self._told[at].wanted |= wanted
+            elif may_change or not row.facts:
+                self._told[at].clauses.append(_BACK_TO.sub("改成", words))

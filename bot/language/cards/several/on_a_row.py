@@ -1,0 +1,85 @@
+"""What stands on one row of a card, and the plainest words that put something else there."""
+
+from dataclasses import dataclass, field
+from datetime import date
+from enum import Enum, auto
+
+from bot.language.cards.drafting.values import Marked
+from bot.language.cards.shown import Shown
+from bot.language.intents import Intent
+from bot.language.marking.days import Tense
+from bot.language.phrase import phrase
+
+GRADES = {"minor": "一般", "serious": "较重", "grave": "严重"}
+MEETINGS = frozenset({Intent.PLAN_MEETING, Intent.LOG_MEETING})
+PROBLEMS = frozenset({Intent.ADD_FINDING, Intent.PLAN_ITEM})
+
+
+class Fact(Enum):
+    DAY = auto()
+    HOUR = auto()
+    PLACE = auto()
+    GRADE = auto()
+    OWNER = auto()
+    AWAY = auto()
+    """The one member who was missing."""
+
+
+Facts = dict[Fact, str]
+
+_PLAINLY = {
+    Fact.DAY: "改到{}",
+    Fact.HOUR: "改到{}",
+    Fact.PLACE: "地点改为{}",
+    Fact.GRADE: "程度改为{}",
+    Fact.OWNER: "责任人改为{}",
+}
+_QUOTED, _ITS_TERM = phrase("“([^”]+)”"), phrase("(?<=，期限)(?:[0-9]{4}年)?[0-9]+月[0-9]+日")
+
+
+@dataclass(frozen=True, slots=True)
+class OnARow:
+    """`matter`: the words of its problem. Only meetings and problems have `facts`."""
+
+    intent: Intent
+    facts: Facts = field(default_factory=dict)
+    day: date | None = None
+    matter: str = ""
+    item: str = ""
+
+    def orders(self, wanted: Facts) -> list[str]:
+        """For what is not so already, as they would be said to a card with nothing else on it."""
+        return [self._order(fact, it) for fact, it in wanted.items() if self.facts.get(fact) != it]
+
+    def _order(self, fact: Fact, it: str) -> str:
+        if fact is Fact.AWAY:
+            return f"不是{self.facts[fact]}，是{it}"
+        return "期限" * (fact is Fact.DAY and self.intent is Intent.ADD_FINDING) + _PLAINLY[fact].format(it)
+
+
+def in_full(day: date) -> str:
+    return f"{day.year}年{day.month}月{day.day}日"
+
+
+def rows_of(card: Shown, marked: Marked) -> list[OnARow]:
+    return [_on_it(card, at, marked) for at in card.rows]
+
+
+def _on_it(card: Shown, at: int, marked: Marked) -> OnARow:
+    intent, slots, line = card.readings[at].intent, card.readings[at].slots, card.lines[at]
+    if intent not in MEETINGS | PROBLEMS:
+        return OnARow(intent, item=str(slots.get("item", "")))
+    told, term = slots.get("date") or slots.get("due_on"), _ITS_TERM.search(line)
+    day = date.fromisoformat(told) if told else marked(term[0]).glance(Tense.FUTURE) if term else None
+    away = [*(one["name"] for one in slots.get("leave", ())), *slots.get("absent", ())]
+    facts = {
+        Fact.DAY: day and in_full(day),
+        Fact.HOUR: slots.get("time"),
+        Fact.PLACE: slots.get("place"),
+        Fact.GRADE: intent is Intent.ADD_FINDING and GRADES[slots.get("severity", "minor")],
+        Fact.OWNER: intent is Intent.PLAN_ITEM and slots.get("name"),
+        Fact.AWAY: len(away) == 1 and away[0],
+    }
+    matter = _QUOTED.search(line) if intent in PROBLEMS else None
+    shown = {fact: str(it) for fact, it in facts.items() if it}
+    return OnARow(intent, shown, day, matter[1] if matter else "", str(slots.get("item", "")))

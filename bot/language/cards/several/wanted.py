@@ -1,0 +1,118 @@
+"""宽一天; 给李强; 往上提一档; 跟第一条一样; 说反了: what some words would have on a row."""
+
+import re
+from collections.abc import Sequence
+from datetime import date, datetime, timedelta
+
+from bot.language.cards.other_facts import A_PLACE
+from bot.language.cards.several.on_a_row import GRADES, PROBLEMS, Fact, Facts, OnARow, in_full
+from bot.language.intents import Intent
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import ANY_MARK, DAY, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+LAST_DAY, MOST_UNREAD = 31, 10
+_SHIFT = (
+    "(?:(?P<sooner>提[前早]|往前[提挪推调]?|少给|缩短|说晚了)"
+    f"|往后[推延挪调]?|推[迟后]?|顺延|延[后长]?|多给(?:他们|[他她])?|放?宽限?|说早了)个?(?P<by>{LENGTH})"
+)
+_VALUE = phrase(
+    f"{_SHIFT}|(?P<step>(?:往?上(?:提|调)|[提升]高?|(?P<down>往?下[降调]|降低?)))(?:一|{NUMBER})个?[档级]"
+    f"|(?P<grade>一般|较重|严重)|(?P<day>{DAY}|{PERIOD}[底末])|(?P<hour>{PART}?{TIME})"
+    f"|(?P<place>{A_PLACE})|(?P<who>{NAME}|我(?:自己|本人)?(?=来|负责|办))|(?P<number>{NUMBER})"
+)
+_SAYS_NOTHING = phrase(
+    "(?:时间|日期|日子|期限|人|地点|程度)都?不[变动换改]|同一时间|当天|别的就这样|[改换]个?(?:时间|地方)"
+    "|期限|时间|日期|日子|程度|地点|责任人|负责人?|应该?[是为]?|提前|推迟|顺延|放宽|宽限|还是|可以|我们|他们|咱们|完成|整改|之?前|问题"
+    "|[改换挪推调放定提延给归分交算按是成为到在至去用让由来也再就得要都那个把人开办行好了吧哈啊呢嗯呃哦→>-]"
+)
+_WORDS_ANEW = phrase("[“”：]|[改写][成为](?!.{0,2}$)|补充|[加补]上|注明|写清")
+_FACT_CALLED = {
+    Fact.GRADE: phrase("程度|轻重|等级|档"),
+    Fact.PLACE: phrase("地[点方]|屋|会议室"),
+    Fact.HOUR: phrase("时间|钟点"),
+    Fact.DAY: phrase("日[期子]|期限|时间|同?一天"),
+    Fact.OWNER: phrase("人|[他她]们?俩|名字"),
+    Fact.AWAY: phrase("人|[他她]们?俩|名字|请假"),
+}
+
+
+def wanted_on(row: OnARow, said: Said) -> Facts:
+    """Nothing unless every value in the words has its place on the row, and little else is said."""
+    wanted: Facts = {}
+    for found in _VALUE.finditer(said.text) if row.facts else ():
+        if not (one := _value(found, said, row)):
+            return {}
+        wanted |= one
+    unread = _SAYS_NOTHING.sub("", _VALUE.sub("", said.text))
+    may_say_more = row.intent in PROBLEMS and len(unread) <= MOST_UNREAD and not ANY_MARK.search(unread)
+    is_reworded = row.intent in PROBLEMS and _WORDS_ANEW.search(_VALUE.sub("", said.text)) and len(unread) > 3
+    return wanted if not unread or (may_say_more and not is_reworded) else {}
+
+
+def is_worked_out(said: Said) -> bool:
+    """From what is on the row: so many days later, one degree less."""
+    return any(one["by"] or one["step"] for one in _VALUE.finditer(said.text))
+
+
+def _value(found: re.Match[str], said: Said, row: OnARow) -> Facts:
+    part, is_a_plan = said.part(found[0]), row.intent is Intent.PLAN_MEETING
+    if found["by"]:
+        return _shifted(row, part, -1 if found["sooner"] else 1)
+    if found["step"] or found["grade"]:
+        return _graded(row, found) if Fact.GRADE in row.facts else {}
+    if found["hour"]:
+        time = part.time()
+        is_so = time and time.at == row.facts.get(Fact.HOUR)
+        return {Fact.HOUR: row.facts[Fact.HOUR] if is_so else part.words} if is_a_plan else {}
+    if found["who"]:
+        return _person(row, part, said)
+    number = part.first(NUMBER) if found["number"] else None
+    if found["place"] or (number or 0) > LAST_DAY:
+        room = re.sub("[0-9]{3,4}", part.words, row.facts.get(Fact.PLACE, "")) if number else part.words
+        return {Fact.PLACE: room} if is_a_plan and part.words in room else {}
+    if found["number"] and not (part.words.isdecimal() and len(part.words) == 2):
+        return {}
+    return {Fact.DAY: _day(row, part)}
+
+
+def _day(row: OnARow, said: Said) -> str:
+    """In his own words, unless it is the day that is there: the card knows which month a bare 22号 is in."""
+    named, tense = said.first(DAY), Tense.PAST if row.intent is Intent.LOG_MEETING else Tense.FUTURE
+    bare = said.first(NUMBER) or (named and not named.month and named.day)
+    if row.day is not None and (bare == row.day.day or said.glance(tense) == row.day):
+        return in_full(row.day)
+    return said.words + "号" * (said.first(NUMBER) is not None)
+
+
+def _shifted(row: OnARow, said: Said, sign: int) -> Facts:
+    length, hour = said.length(), row.facts.get(Fact.HOUR)
+    if length is not None and (length.days or length.workdays) and row.day is not None:
+        return {Fact.DAY: in_full(length.moved(row.day, sign, said.calendar))}
+    if length is None or not length.minutes or hour is None or row.intent is not Intent.PLAN_MEETING:
+        return {}
+    hours, minutes = map(int, hour.split(":"))
+    then = datetime.combine(row.day or date.max, said.at.timetz()).replace(hour=hours, minute=minutes)
+    return {Fact.HOUR: f"{then + timedelta(minutes=length.minutes * sign):%H:%M}"}
+
+
+def _graded(row: OnARow, found: re.Match[str]) -> Facts:
+    grades = list(GRADES.values())
+    at = grades.index(row.facts[Fact.GRADE]) + (-1 if found["down"] else 1)
+    return {Fact.GRADE: found["grade"] or grades[min(max(at, 0), len(grades) - 1)]}
+
+
+def _person(row: OnARow, who: Said, said: Said) -> Facts:
+    names = [one.name for one in who.known()] if who.first(NAME) else [said.speaker.name]
+    is_instead = Fact.AWAY in row.facts and said.text.startswith(("是", "换", "改"))
+    fact = Fact.OWNER if row.intent is Intent.PLAN_ITEM else Fact.AWAY if is_instead else None
+    return {fact: names[0]} if fact and names else {}
+
+
+def as_on(other: OnARow, row: OnARow, words: str) -> Facts:
+    """The facts of the other row that the words name; if they name none, the one in which the two differ."""
+    differ = [fact for fact, it in other.facts.items() if row.facts.get(fact, it) != it]
+    named = [fact for fact in _FACT_CALLED if _FACT_CALLED[fact].search(words)]
+    meant: Sequence[Fact] = [one for one in differ if one in named] if named or differ[1:] else differ
+    return {fact: other.facts[fact] for fact in meant}
