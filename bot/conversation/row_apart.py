@@ -1,58 +1,72 @@
 """What is said of one matter on a card does to it what it would do to a card with nothing else on it [decision 219]."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 
 from bot.chat import Reply
-from bot.conversation import waiting
+from bot.conversation import last_exchange, waiting
 from bot.conversation.answer_and_change import AsTheNextMessage
 from bot.conversation.change_by_change import facts_of
 from bot.conversation.for_others import shown_first
 from bot.conversation.handling import Unwanted, together
+from bot.conversation.hearing import MustWrite
 from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, tried
 from bot.conversation.yes_by_name import as_shown
 from bot.language.cards.several.each_row import OfARow, RowFate, of_each_row
 from bot.language.cards.several.on_a_row import PROBLEMS
 from bot.language.context import how_it_went
-from bot.language.intents import Reading
+from bot.language.intents import Intent, Reading
 from bot.language.slots.nudging import WORDS
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
 
+def answered(message: Message, goes_on: AsTheNextMessage, work: Work, *, may_write: bool) -> Reply | None:
+    """All that comes of it is the card once more. None unless every matter that he would change is changed.
+
+    Raises:
+        MustWrite: it speaks of rows, and seemed only to ask.
+    """
+    may_be = message.is_typed_in_private and message.intent is not Intent.REFUSE_SECRET
+    card = waiting.current(message, work) if may_be else None
+    if card is None or not card.readings or message.at - card.asked_at > waiting.JUST:
+        return None
+    has_rows = card.readings[1:] or waiting.waits(card).readings[0].intent in PROBLEMS
+    shown = as_shown(card, work) if has_rows else None
+    marked = partial(message.reader.marked, speaker=message.sender, at=message.at)
+    told = of_each_row(marked(message.text), shown, marked) if shown and shown.is_in_sight else {}
+    if shown is None or not told:
+        return None
+    if not may_write:
+        raise MustWrite
+    reply = RowApart(message, card, goes_on, work).with_each(shown.readings, told)
+    if reply is not None:
+        last_exchange.remember(message, reply, work)
+    return reply
+
+
 @dataclass(frozen=True, slots=True)
 class RowApart:
-    """All that comes of it is the card once more."""
-
     message: Message
     card: Pending
     goes_on: AsTheNextMessage
     work: Work
 
-    def answered(self) -> Reply | None:
-        """None unless every matter that he would change is changed."""
-        message = self.message
-        has_rows = self.card.readings[1:] or waiting.waits(self.card).readings[0].intent in PROBLEMS
-        may_be = has_rows and not (message.tap or message.quoted or message.address.chat)
-        shown = as_shown(self.card, self.work) if may_be else None
-        if shown is None or not shown.is_in_sight or message.at - self.card.asked_at > waiting.JUST:
-            return None
-        marked = partial(message.reader.marked, speaker=message.sender, at=message.at)
-        told = of_each_row(marked(message.text), shown, marked)
+    def with_each(self, rows: Sequence[Reading], told: Mapping[int, OfARow]) -> Reply | None:
         with suppress(Unwanted), self.work.savepoint():
-            now = [one for at, row in enumerate(shown.readings) for one in self._after(row, told.get(at))]
-            if not told or not now:
+            now = [one for at, row in enumerate(rows) for one in self._after(row, told[at])]
+            if not now:
                 raise Unwanted
             return self._showing(now).reply
         return None
 
-    def _after(self, row: Reading, told: OfARow | None) -> list[Reading]:
+    def _after(self, row: Reading, told: OfARow) -> list[Reading]:
         """Its clauses as one message, or one by one: whichever changes more."""
-        if told is None or told.fate is not RowFate.CHANGES:
-            return [] if told is not None and told.fate is RowFate.GOES else [row]
+        if told.fate is not RowFate.CHANGES:
+            return [] if told.fate is RowFate.GOES else [row]
         ways = dict.fromkeys([("，".join(told.clauses),), told.clauses] if told.clauses else [()])
         tries = (self._changed(row, [*told.orders, *messages]) for messages in ways)
         now = max(tries, key=partial(_differences, row))

@@ -33,6 +33,7 @@ from bot.conversation import (
     open_question,
     out_of_sight,
     pages,
+    row_apart,
     said_anew,
     same_subject,
     set_aside,
@@ -75,7 +76,6 @@ from bot.conversation.one_after_another import OneAfterAnother, may_be_several
 from bot.conversation.put_off import at_another_moment, not_out_yet
 from bot.conversation.redrafting import with_other_words
 from bot.conversation.router import Message, Router
-from bot.conversation.row_apart import RowApart
 from bot.conversation.scene import takes_back
 from bot.conversation.second_tries import second_tries
 from bot.conversation.second_try import or_rather
@@ -135,6 +135,13 @@ class Dialogue:
         if heard.speaker is None or heard.sense.bare or not heard.text:
             return self._as_one(heard, work, may_write=may_write)
         message = self._listener.message(heard, heard.speaker)
+        work.acting(
+            actor=heard.speaker.account, source=heard.incoming.address.platform, message_id=heard.incoming.id
+        )
+        if card := row_apart.answered(
+            message, partial(self._goes_on, message, work), work, may_write=may_write
+        ):
+            return card
 
         def answer(*, is_pieced: bool) -> Reply:
             each = None
@@ -234,7 +241,6 @@ class Dialogue:
         if waits is not None and (
             told := while_asked.answered(message, waits, work)
             or answer_and_change.answered(message, waits, goes_on, work)
-            or RowApart(message, waits, goes_on, work).answered()
         ):
             return told
         if waits is not None and not_of_it.is_a_remark_beside_it(message, waits):

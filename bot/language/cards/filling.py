@@ -368,7 +368,7 @@ _TAKES: Mapping[Intent, tuple[Take, ...]] = {
     Intent.SUBMIT_ITEM: (_item,),
     Intent.EXTEND_ITEM: (_term("until"),),
     Intent.VERIFY_ITEM: (_item,),
-    Intent.PLAN_ITEM: (new_names.person, _day("due_on")),
+    Intent.PLAN_ITEM: (new_names.responsible, _day("due_on")),
     Intent.REGRADE_ITEM: (_severity,),
     Intent.ADD_FINDING: (_branch, _severity, _term("due_on"), _fault),
     Intent.OPEN_INSPECTION: (_scope, _month),

@@ -83,6 +83,17 @@ def person(said: Said, slots: Slots) -> Values:
     return {"name": named[0].name} if named else {}
 
 
+def responsible(said: Said, slots: Slots) -> Values:
+    """He may take it on himself."""
+    takes_it = said.speaker in said.known() or _TAKES_IT_ON.search(said.words)
+    return person(said, slots) or ({"name": said.speaker.name} if takes_it else {})
+
+
+_TAKES_IT_ON = phrase(
+    "(?:^|[，。 就是由])我(?:自己|本人)?(?:来负责|负责|来[办弄做]?)[吧了]?(?:$|[，。 ])|[改换][成为]我(?:自己)?吧?$"
+)
+
+
 def unpaid(said: Said, slots: Slots) -> Values:
     if "诺" in said.words and "费" not in said.words:
         return {}  # of another line of the card

@@ -76,6 +76,10 @@ _NO_MORE = phrase(
     f"{_SOFT}|{_LEADS_IN}|{_LITTLE}|{_DEED}|谢谢?|多谢|辛苦|难为|有劳|受累|不好意思|小?同志|小助手|亲|没办法|[这那][天次回场条个位]?|[他她]们?[俩仨]?"
     "|都[来到交齐]|够|就|冲|掉|会|课|人|[按照]|样|种|么|日子|请假|我|大家|各位|一[下声]|告诉|是|[两俩仨]|[A-Za-z]|\\W"
 )
+_A_NEW_ONE = phrase(
+    "(?:再|另外|[帮给]我|你)*(?:[发记排定报]|登记|安排)一?[个条](?:通知|提醒|消息|问题|会).{4}"
+)
+"""发个通知让大家核对手机号: the card's verb, of something that is not on it."""
 TALK = 7
 """More characters than these, beside a yes, tell why or how he feels; what is to be changed is said in so few."""
 
@@ -90,7 +94,7 @@ def is_a_plain_yes(said: Said, waiting: Waiting) -> bool:
     on_it = str([one.slots for one in waiting.readings])
     if "党支部" in on_it and any(one not in (ALL, OWN) and one not in on_it for one in said.values(BRANCH)):
         return False  # it is of another branch
-    if _A_ROOM.fullmatch(said.words) or _is_the_deed_otherwise(said, waiting):
+    if _A_ROOM.fullmatch(said.words) or _A_NEW_ONE.match(said.words) or _is_the_deed_otherwise(said, waiting):
         return False
     firm = [at for at, one in enumerate(clauses) if _is_firm(said.marks.plain(one), deed)]
     if firm:

@@ -87,7 +87,8 @@ def beside_a_word(said: Said) -> Iterator[BesideAWord]:
     name = order.whom.name if order.whom else ""
     before = _ONLY_LEADS_ON.sub("", order.before, count=1).replace(HIM, name)
     asks = "？" * order.before.rstrip().endswith("？")
-    if len(before) >= A_MATTER and (word := _as_a_word(order, order.behind)):
+    is_his_to_answer = asks and order.how == "asks"  # 二组开没开？你帮我问一下陈立
+    if len(before) >= A_MATTER and not is_his_to_answer and (word := _as_a_word(order, order.behind)):
         yield BesideAWord(
             before + asks, word, is_apart=_IS_APART.search(order.before + order.head) is not None
         )

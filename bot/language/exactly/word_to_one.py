@@ -43,6 +43,7 @@ _ONLY_URGES = phrase(
     f"抓紧|赶[紧快]|尽[快早]|快点|麻溜的?|[让叫请][他她您]|[办看弄]|一?下|点|[{PAUSES}吧啊哈呗]"
 )
 _BY_HIM = phrase("(?:(?<=[由等请让叫])|(?<=麻烦|[转交发]给|给过))[他她](?![们俩])")
+_SAYS = phrase("^说(?![清明一说])")
 _OF_ANOTHER = phrase("[他她]")
 _BEGINS_WITH_ITS_POINT = phrase("我想[找约]您|[^，]+？")
 _ONLY_OF_DUES = phrase("(?:抓紧|赶[紧快]|尽快|把|[交收缴]|党费|一?下|了)*")
@@ -130,5 +131,5 @@ def _tells_of_it(clause: str, *, is_needed: bool) -> bool:
 
 
 def _spoken_to(words: str) -> str:
-    words = _BY_HIS_NAME.sub("您", words.removeprefix("说").replace("喊他", "让他"))
+    words = _BY_HIS_NAME.sub("您", _SAYS.sub("", words).replace("喊他", "让他"))
     return _BY_HIM.sub("您", to_him(words))

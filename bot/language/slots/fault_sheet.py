@@ -33,6 +33,7 @@ _NEXT_POINT = (
 _CUT = phrase(
     f"(?P<branches>{BRANCH}(?:[、和跟与及]?{BRANCH})*)|(?P<point>{_NEXT_POINT})|[，。；：！/\n （）“”]"
 )
+_ENDS_APART = phrase(f"。(?:期限|限期?)?(?:{DAY}|{LENGTH})[^，。；]{{0,8}}。?$")
 _WRITE = "(?:[补登]?记录?|登|下[达发]?|[加列挂开]|新增|反馈|处理)"
 _LEADS = (
     f"{_COUNT}?[条个项处点]?(?:整改|检查)?(?:问题(?!清单|台账)|毛病)|(?:{_COUNT}[条个项处点]?|[个点])(?:事[儿情]?|不足|意见)(?![箱簿])|{_COUNT}[条项](?![记款目])|(?:{_WRITE}|查)(?:{_COUNT})?[上下了个条]+|(?:登记|下达|新增|反馈)(?=$|问题|{_COUNT}[条个项])"
@@ -187,7 +188,11 @@ class _FaultSheet:
         self._clause(text[at:])
         if self.is_open or not all(row.branches for row in self.found):
             raise _Unreadable
-        self._share()
+        self._share(
+            is_a_sentence=self.is_counted
+            and text.count("。", 0, -1) == 1
+            and _ENDS_APART.search(text) is not None
+        )
         return self.found
 
     def _branches(self, marks: str, *, is_behind: bool) -> None:
@@ -277,9 +282,16 @@ class _FaultSheet:
             self.found[-1].has_its_own = True
             self.last_said |= {} if groups.get("this") else told
 
-    def _share(self) -> None:
-        """A term that is said once, at the end, is of them all; unless the others have had words of their own."""
-        others = self.found[:-1]
+    def _share(self, *, is_a_sentence: bool) -> None:
+        """A term that is said once, at the end, is of them all; unless the others have had words of their own.
+
+        Args:
+            is_a_sentence: a full stop parts the last words from a list.
+        """
+        others, term = self.found[:-1], {name: it for name, it in self.last_said.items() if name in _TERMS}
+        if is_a_sentence and term and not any(_has(row, term) for row in others):
+            for row in others:
+                row.own |= term
         if not self.last_said or any(row.has_its_own for row in others):
             return
         if "severity" in self.last_said and others:

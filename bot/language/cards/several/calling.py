@@ -21,25 +21,29 @@ THE_OTHERS: Rows = frozenset({-1})
 """Which they are is known when the whole message has been read."""
 
 _N, _ONE, _AND = "[1-4一二三四]", "[条个项场次](?!月|星期|礼拜|小组|支部|期限|时间)", "[、和跟与]"
-_THAT_ONE = f"(?:的?[那这]一?[个次条场项回]?(?:会|问题|事)?|的?(?:里[头面]?|上(?![午课]))|的(?:事|活儿?)?)"
+_THAT_ONE = "(?:的?[那这]一?[个次条场项回份]?(?:会|问题|事)?|的?(?:里[头面]?|上(?![午课]))|的(?:事|活儿?)?)"
 _BY_PLACE = (
     f"第(?P<places>{_N}(?:(?:{_ONE})?{_AND}?第?{_N}){{0,2}}){_ONE}"
     f"|(?:(?P<end>最?后|前|头)[面头边]?(?:[那这]?(?P<many>[一两二三23])|[那这])|(?P<middle>中间的?[那这]?一?)){_ONE}"
     "|(?P<which>[前后])者"
 )
-_BY_NUMBER = f"(?<![0-9十月到成为至])(?:问题)?(?P<items>(?:[1-9一二三四]号?{_AND}){{0,2}}[1-9一二三四])号(?!之?前)"
+_BY_NUMBER = (
+    f"(?<![0-9十月到成为至])(?:问题)?(?P<items>(?:[1-9一二三四]号?{_AND}){{0,2}}[1-9一二三四])号(?!之?前)"
+)
 _BARE = (
     f"^(?P<first>去掉|删[掉除]|不要)?(?P<bare>{_N}(?:{_AND}{_N}){{0,2}})"
     "(?(first)$|(?=都?(?:一般|较重|严重|[改算定]|不[变动要记]|还是|去掉|删|撤)|(?<![0-9])[0-9]))"
 )
-_IN_WORDS = phrase(f"{_BARE}|(?:{_BY_PLACE}|{_BY_NUMBER})(?:{ANY_NOUN})?{_THAT_ONE}?")
+_IN_WORDS = phrase(f"{_BARE}|(?:{_BY_PLACE}|{_BY_NUMBER})(?:(?:{ANY_NOUN})(?!的[还是改有换人]))?{_THAT_ONE}?")
 _OTHERS = phrase(
     "(?:其[余他它]|剩[下余]|别的|另外?(?=[那一两俩]))的?[那这]?(?:[一两二三几][条个项场次位]|俩|[条个场](?<=[那这].))?(?:会|问题)?的?"
 )
 _ALL = phrase(
     "(?:[这那]?(?:[两二三几][条个项场次位]会?|[俩仨])也?)?(?:全都|全部|都|(?<![安齐完])全(?![员院体年天])|统一|整体|一律|各(?![自位])|每[人个条场项]都?)"
 )
-_A_MEETING = phrase(f"(?:{DAY}的?)?(?P<event>{EVENT}|大会|上课(?=[那这的]))(?:那天|{_THAT_ONE})?")
+_A_MEETING = phrase(
+    f"(?:^{DAY}的?)?(?P<event>{EVENT}|大会(?![议堂场])|上课(?=[那这的]))(?:那天|{_THAT_ONE})?"
+)
 _BY_ITS_KIND = phrase(
     f"(?:[那把就哦]|[光只][留要])*(?:[那这](?:{NUMBER}|一)?[个条])?"
     f"(?P<noun>{ANY_NOUN})(?!一?下|大家|全|{NAME}|[他她我]){_THAT_ONE}?"
@@ -91,7 +95,10 @@ class CardRows:
         if end := found["end"] or found["which"]:
             count = min(small(found["many"] or "一"), many)
             return frozenset(range(many - count, many) if "后" in end else range(count))
-        numbers = [small(one) for one in re.findall("[1-9一二三四]", found["places"] or found["items"] or found["bare"])]
+        numbers = [
+            small(one)
+            for one in re.findall("[1-9一二三四]", found["places"] or found["items"] or found["bare"])
+        ]
         if found["items"] or (found["bare"] and all(items)):
             are_on_it = all(items.count(str(one)) == 1 for one in numbers)
             return frozenset(items.index(str(one)) for one in numbers if are_on_it)
@@ -113,10 +120,12 @@ class CardRows:
         if found is None or fact is None:
             return None
         is_a_mark = re.fullmatch(f"{NAME}|{BRANCH}|{ITEM}", fact.text)
-        rows = _if_one(self.card.rows_with(fact)) if is_a_mark else self._one(lambda row: _has(row, fact))
-        if rows and (found["that"] or re.fullmatch(ITEM, fact.text)):
+        rows = _if_one(self.card.rows_with(fact) if is_a_mark else set()) or self._one(
+            lambda row: _has(row, fact)
+        )
+        if rows and (found["that"] or (re.fullmatch(ITEM, fact.text) and self.rows[min(rows)].item)):
             return Calling(rows, _without(said, found.end("before"), found.end()))
-        if not rows or not (found["before"] or said.text[found.end() :]):
+        if not rows or not self.rows[min(rows)].facts or not (found["before"] or said.text[found.end() :]):
             return None
         is_who_was_away = fact.known() and self.rows[min(rows)].intent is not Intent.PLAN_ITEM
         if is_who_was_away and not said.text.startswith(("换", "改"), found.end()):
@@ -130,7 +139,9 @@ class CardRows:
         most = max(map(len, heard))
         rows = _if_one({at for at, its in enumerate(heard) if len(its) == most > 0})
         if not rows and (found := _BY_ONE_CHARACTER.match(clause)):
-            rows = self._one(lambda row: found["it"] in row.matter or (found["it"] == "钱" and "费" in row.matter))
+            rows = self._one(
+                lambda row: found["it"] in row.matter or (found["it"] == "钱" and "费" in row.matter)
+            )
         return Calling(rows, clause, is_outright=False) if rows else None
 
     def _all(self, clause: str) -> Calling:
@@ -168,6 +179,8 @@ def _has(row: OnARow, fact: Said) -> bool:
     day, hour = row.day, row.facts.get(Fact.HOUR, "")
     if not ANY_MARK.fullmatch(fact.text):
         return row.facts.get(Fact.GRADE) == fact.words
+    if re.fullmatch(ITEM, fact.text):
+        return row.intent in MEETINGS and day is not None and fact.words.startswith(f"{day.day}号")
     if number := fact.first(NUMBER):
         return fact.words in row.facts.get(Fact.PLACE, "") or (day is not None and day.day == number > 9)
     if time := fact.time():

@@ -9,7 +9,8 @@ from bot.language.cards.several.calling import THE_OTHERS, Calling, CardRows, Ro
 from bot.language.cards.several.on_a_row import PROBLEMS, Facts, rows_of
 from bot.language.cards.several.wanted import as_on, is_worked_out, wanted_on
 from bot.language.cards.shown import ANY_NOUN, Shown
-from bot.language.marking.marks import ANY_MARK
+from bot.language.intents import Intent
+from bot.language.marking.marks import ANY_MARK, BRANCH, EVENT, LENGTH, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -17,31 +18,43 @@ LONGEST, MOST_CLAUSES = 120, 10
 _CLAUSE = phrase("(?:“[^”]*”|[^，。；！~ ])+")
 _WITHOUT_A_PAUSE = phrase(
     f"(?<=[发记要]了)(?=(?:{ANY_NOUN}|支委会|党员大会|党课|主题党日)[那这])|然后|(?<=[^，不]{{2}})[哎嗯]?不[对行]|(?<=[^，])那就"
-    "|(?<=有个[庭会])|(?<=了)(?=[给换])|(?<=[^，])(?=别的|其[他它余]|人都)|\\[[^]]{1,4}]"
+    "|(?<=有个[庭会])|(?<=[号日点半]吧)|(?<=了)(?=[给换])|(?<=[^，])(?=别的|其[他它余]|人都[没对行])|\\[[^]]{1,4}]"
 )
-_IN_PASSING = phrase("(?:抱歉|不好意思|不对|[改弄搞说写]?错了|等会?儿?|一?下|重说|我再想想|[哦嗯哎啊呃呀好行对的了吧])+")
+_IN_PASSING = phrase(
+    "(?:抱歉|不好意思|不对|[改弄搞说写]?错了|等会?儿?|一?下|重说|我再想想|[哦嗯哎啊呃呀好行对的了吧])+"
+)
 _LEADS_IN = phrase("^(?:另外|还有|不过|但是?|就是|我再想想啊?|那个?(?!天)|[把哦呃])+")
 _ONLY = phrase("(?:[光只就]?保?留|[光只](?:[要记排发开]|登记))(?:就[行好])?[了吧]*")
 _GOES = phrase(
     "(?:[这那][条个次回]|[就先也还是]|口头提醒.)*"
     "(?:(?:不[要用必]?|别)(?:另外|单独|再|往上)*(?:[发记开上提写排]|登记?|安排|(?<=要|用))|[去拿划删撤](?:掉|去|下来)|删除?|撤销?|取消|算了)[了吧啊啦]*"
 )
+_ITS_MATTER = phrase("^.{1,8}?(?:的事|那[条个项事]|的)")
 _STAYS = phrase(
     "除了|(?:[就也都]|时间|日[期子]|期限|程度|地点|人)*"
     "(?:不[变动换]|(?:不用|别)[改动]|照[旧常发]|保持不变|没[问错]题?|是?对(?:的|着呢)?|留着|保留|[发记]?就?行|就这样|[oO][kK])[了吧啊]*"
 )
+_SWAPPED = phrase("[弄搞整说写填记]反了|对调|调个个|互换|俩.?[调换]一下|[调换]过来")
 _A_REASON = phrase(
-    "^不是[^，]{1,5}$|不是有|不是他们|有个?[庭会事]|审委会|太[早晚远近碎紧赶忙]|来[不得]及|[等赶用算]不[到上了]|忙|事儿?多|我.{0,4}去|出差|开庭|没空"
-    "|不合适|不热|卡着|还得|再说$|[弄搞整说写填记]反|[补改]一下$"
+    "不是有|不是他们|有个?[庭会事]|审委会|太[早晚远近碎紧赶忙]|来[不得]及|[等赶用算]不[到上了]|忙|事儿?多|我.{0,4}去|出差|开庭|没空"
+    f"|不合适|不热|不下|卡着|还得|再说$|{_SWAPPED.pattern}|[补改]一下$"
 )
-_MAY_CHANGE = phrase("[改换加补添“：]|^就?[写说]|到齐|齐的|请假|没[来到]|缺|参加|主[题讲持]|议题|地点|[室厅]|一般|较重|严重|立行")
-_ANOTHER_MATTER = phrase("再[加记补]|[加还]有?一[条个]|通知|告诉|提醒(?!过)|催|转告|[吗么]$")
+_NOT_THAT = phrase("不是[^，]{1,5}")
+_MAY_CHANGE = phrase(
+    "[改换加添“：]|补[充上一]|^就?[写说]|到齐|齐的|请假|没[来到]|缺|参加|主[题讲持]|议题|地点|[室厅]|一般|较重|严重|立行"
+)
+_OF_A_CARD = phrase(f"{BRANCH}|{LENGTH}|{TIME}|^是{EVENT}")
+_ALL_CAME = phrase("^人?[是都]?(?:齐的|到?齐了)$")
+_ANOTHER_MATTER = phrase("再[加记补]|[加还]有?一[条个]|通知|告诉|提醒(?![过我])|^再?催|转告|[吗么]$")
 _IN_OTHER_WORDS = phrase("把“?(?P<old>[^，。“”]{2,30}?)”?[改换][成为]")
 _BACK_TO = phrase("^(?:恢复|还原|改回)[为成到]?")
-_LIKE = phrase("[跟和与](?P<other>[^，跟和与]{2,8}?)(?:放在?|是|定在?)?(?P<how>一样|同一天|一天|一个(?:期限|时间|地方))")
-_SWAPPED = phrase("[弄搞整说写填记]反了|对调|调个个|互换|[调换](?:一下|过来)$")
-_IN_TURN = phrase("(?P<lead>[^，。]{0,4}?)(?:依次|分别)(?P<values>[^。]+)。?")
-_BETWEEN_VALUES = phrase("[、和， ]")
+_LIKE = phrase(
+    "[跟和与](?P<other>[^，跟和与]{2,8}?)(?:放在?|是|定在?)?(?P<how>一样|同一天|一天|一个(?:期限|时间|地方))"
+)
+_IN_TURN = phrase(
+    "[^，。]{0,4}?(?:依次|分别)(?P<values>[^。]+)。?|一个(?P<two>[^，。]+，?另?一个[^，。]+)(?:[，。].*)?"
+)
+_BETWEEN_VALUES = phrase("，?另?一个|[、和， ]")
 
 
 class RowFate(Enum):
@@ -115,11 +128,13 @@ class _Telling:
             return OfARow(RowFate.GOES)
         if told.goes:
             return OfARow(RowFate.CHANGES)  # he wants both: nothing comes of that
-        return OfARow(RowFate.CHANGES if orders or told.clauses else RowFate.STAYS, orders, tuple(told.clauses))
+        return OfARow(
+            RowFate.CHANGES if orders or told.clauses else RowFate.STAYS, orders, tuple(told.clauses)
+        )
 
     def _each_in_turn(self, words: str) -> bool:
         found = _IN_TURN.fullmatch(words)
-        values = _BETWEEN_VALUES.split(found["values"]) if found else []
+        values = _BETWEEN_VALUES.split(found["values"] or found["two"]) if found else []
         if len(values) != len(self._told):
             return False
         for told, row, value in zip(self._told, self._card.rows, values, strict=True):
@@ -166,35 +181,39 @@ class _Telling:
             if is_a_reason or _STAYS.fullmatch(words):
                 return
             self._in_hand = self._in_hand if len(self._rows_in_hand()) > 1 else self._all
-        elif calling.rows and (calling.is_outright or not self._is_still_open()):
+        elif calling.rows:
             self._in_hand = calling.rows
             self._named |= calling.rows - THE_OTHERS
-        elif calling.rows:
-            words = clause
         if not words or _STAYS.fullmatch(words):
             return
         if self._in_hand and (_ONLY.fullmatch(words) or (words == "确认" and words != clause)):
             self._alone |= self._rows_in_hand()
-        elif self._in_hand and _GOES.fullmatch(words) and (calling.rows or words != "算了"):
+        elif (
+            self._in_hand
+            and (_GOES.fullmatch(words) or _GOES.fullmatch(_ITS_MATTER.sub("", words)))
+            and (calling.rows or words != "算了")
+        ):
             for at in self._rows_in_hand():
                 self._told[at].goes = True
+        elif _NOT_THAT.fullmatch(clause):
+            for told in (self._told[at] for at in self._rows_in_hand() if self._told[at].clauses):
+                told.clauses.append(clause)
         elif not is_a_reason:
-            self._change(words, is_called=bool(calling.rows) and calling.is_outright)
+            self._change(words, calling)
 
-    def _is_still_open(self) -> bool:
-        """A row was called in the clause before, and nothing has been said of it."""
-        return len(self._in_hand) == 1 and self._in_hand != THE_OTHERS and False
-
-    def _change(self, words: str, *, is_called: bool) -> None:
-        said = self._card.marked(words)
-        may_change = ANY_MARK.search(said.text) or _MAY_CHANGE.search(words)
-        if not self._in_hand and (may_change or _ANOTHER_MATTER.search(words)):
+    def _change(self, words: str, calling: Calling) -> None:
+        said, is_called = self._card.marked(words), bool(calling.rows) and calling.is_outright
+        may_change, is_another = _MAY_CHANGE.search(words), _ANOTHER_MATTER.search(words)
+        if not self._in_hand and (
+            may_change or is_another or said.known() or wanted_on(self._card.rows[0], said)
+        ):
             raise _NotOfRowsError
         for at in self._rows_in_hand():
             row = self._card.rows[at]
-            if row.facts and not is_called and _ANOTHER_MATTER.search(words):
+            if row.facts and not is_called and is_another:
                 raise _NotOfRowsError
+            is_told_freely = not row.facts or row.intent is Intent.LOG_MEETING
             if wanted := wanted_on(row, said):
                 self._told[at].wanted |= wanted
-            elif may_change or not row.facts:
-                self._told[at].clauses.append(_BACK_TO.sub("改成", words))
+            elif may_change or is_told_freely or said.has(_OF_A_CARD) or (is_called and said.has(ANY_MARK)):
+                self._told[at].clauses.append(_ALL_CAME.sub("全员到齐", _BACK_TO.sub("改成", words)))

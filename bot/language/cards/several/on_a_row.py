@@ -46,10 +46,12 @@ class OnARow:
     day: date | None = None
     matter: str = ""
     item: str = ""
+    is_ungraded: bool = False
 
     def orders(self, wanted: Facts) -> list[str]:
         """For what is not so already, as they would be said to a card with nothing else on it."""
-        return [self._order(fact, it) for fact, it in wanted.items() if self.facts.get(fact) != it]
+        known = {fact: it for fact, it in self.facts.items() if not (fact is Fact.GRADE and self.is_ungraded)}
+        return [self._order(fact, it) for fact, it in wanted.items() if known.get(fact) != it]
 
     def _order(self, fact: Fact, it: str) -> str:
         if fact is Fact.AWAY:
@@ -82,4 +84,6 @@ def _on_it(card: Shown, at: int, marked: Marked) -> OnARow:
     }
     matter = _QUOTED.search(line) if intent in PROBLEMS else None
     shown = {fact: str(it) for fact, it in facts.items() if it}
-    return OnARow(intent, shown, day, matter[1] if matter else "", str(slots.get("item", "")))
+    return OnARow(
+        intent, shown, day, matter[1] if matter else "", str(slots.get("item", "")), "severity" not in slots
+    )
