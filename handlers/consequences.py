@@ -146,6 +146,18 @@ def cost_of_problem(message: Message, work: Work) -> Reply:
     )
 
 
+@routes.on(Intent.QUERY_RULE, title="问题分哪几档", reads=True, about="severities")
+def severities(message: Message, work: Work) -> Reply:
+    del work
+    standard = message.house.standard
+    each = (
+        f"{SEVERITY_NAMES[one]}：扣{wording.points(off)}，没有另定期限的{standard.rectifying.default_days[one]}天内改"
+        for one, off in standard.daily.deduction.items()
+    )
+    how = "“轻微”按一般记。哪条算哪档，标准里没有细说，由检查员定；支部有不同意见可以提异议。"
+    return Reply("\n".join(["检查问题分三档，扣的是日常检查分：", *each, how]))
+
+
 @routes.on(Intent.QUERY_RULE, title="一票否决", reads=True, about="veto")
 def veto(message: Message, work: Work) -> Reply:
     of_his = only_inspects(message.sender) and message.slots.get("branch") == ALL

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date
 
 from bot import wording
-from bot.affairs import lacking, records, study
+from bot.affairs import at_stake, lacking, records, study
 from bot.affairs.lacking import Lacking
 from bot.chat import Reply
 from bot.conversation import owed_study
@@ -77,9 +77,10 @@ def who_lacks(message: Message, work: Work) -> Reply:
         return Reply(
             counts + (f"名单只有{who}能看。" if any(one.others > one.oneself for one in found) else "")
         )
-    return Reply(
-        "\n".join(_named(message, work, branch, one) for one in found), aside=f"{counts}\n名单已私信您。"
-    )
+    named = "\n".join(_named(message, work, branch, one) for one in found)
+    if message.slots["duty"] == "volunteering" and some is None and message.says(DeedCue.HOW_MANY_MORE_TIMES):
+        named += at_stake.services_lacking(work, message.house, message.sender, branch, message.today)
+    return Reply(named, aside=f"{counts}\n名单已私信您。")
 
 
 def _hours_of_each(message: Message, work: Work, found: list[Lacking]) -> str:

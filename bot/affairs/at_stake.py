@@ -39,6 +39,15 @@ def due_soon(
     return dict(sorted(days.items()))
 
 
+def services_lacking(work: Work, house: House, by: Person, branch: str, today: date) -> str:
+    """What the branch has still to do for the points of its volunteering; empty for who may not read the detail."""
+    if not permissions.may_read_detail(by, branch, today):
+        return ""
+    scores = standing(year_of(work, house, by, branch, today.year, today)).scores
+    steps = [step for one in scores if isinstance(one.indicator.measure, Volunteering) for step in one.steps]
+    return "".join(f"\n支部要得满分：{one.text}，{wording.by(one.by, today)}。" for one in steps[:1] if one.by >= today)
+
+
 def talks_lacking(work: Work, house: House, by: Person, branch: str, today: date) -> str:
     """As the year ends, for who may know with whom; else empty."""
     end = date(today.year, 12, 31)

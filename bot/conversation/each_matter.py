@@ -32,6 +32,7 @@ from bot.language.marking.marks import BRANCH
 from bot.language.marking.mood import forwarded
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
+from bot.language.marking.said import Said
 from bot.store.work import Work
 
 _SORTS = {
@@ -102,11 +103,26 @@ def _parts(
     is_more = (len(found) > 1 or (of_things and among_others)) and standing_apart.is_more(found, usual)
     if not is_more and not standing_apart.strays(found, usual, named) and not _is_in_a_note(runs, usual):
         return ()
-    return tuple(
-        PartSaid(run.words, Understanding(tuple(map(shown_first, run.readings))))
-        for run in sorted(runs, key=_only_visited)
-        if run.readings
-    )
+    parts = [(run.words, run.readings) for run in sorted(runs, key=_only_visited) if run.readings]
+    if any(map(_only_visited, runs)):
+        parts = [(said.words, _faults_left_out(found, usual)), *parts, (said.words, _also_visited(said, found))]
+    return tuple(PartSaid(words, Understanding(tuple(map(shown_first, its)))) for words, its in parts if its)
+
+
+def _faults_left_out(found: Sequence[Reading], usual: Sequence[Understanding]) -> list[Reading]:
+    """Of a branch of which the pieces have nothing."""
+    known = {one.slots.get("branch") for one in found}
+    faults = (one for read in usual for one in read.readings if one.intent is Intent.ADD_FINDING)
+    return [one for one in faults if "text" in one.slots and one.slots.get("branch") not in {None, *known}]
+
+
+def _also_visited(said: Said, found: Sequence[Reading]) -> list[Reading]:
+    """两家都查完了 is also of the branch that was named first."""
+    visits = [one for one in found if one.slots.get("what") == "inspected"]
+    known = {name for one in visits for name in one.slots.get("branches", [one.slots.get("branch")])}
+    others = [one for one in dict.fromkeys(said.values(BRANCH)) if one not in known]
+    is_of_all = said.says(ProblemCue.ALL_ARE_INSPECTED)
+    return [Reading(visits[0].intent, {**visits[0].slots, "branch": one, "branches": [one]}) for one in others if is_of_all]
 
 
 def _hands_in_what_it_disputes(found: Sequence[Reading]) -> bool:

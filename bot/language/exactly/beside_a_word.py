@@ -27,6 +27,8 @@ _NAMES_WHAT = phrase("[0-9]号|支部")
 _ITS_HEAD = phrase("^(?:这[次回]的?假?|假)")
 _LOOKS_IT_UP = phrase("查|看[看一下]|给我|发我|列[一下出]")
 _IS_APART = phrase("[。；][^，。]*$|(?:另外|顺便|对了|然后)[^，。]*$")
+_ONLY_GRUMBLES = phrase("(?:多少|几)[遍回]|^(?:不管|无论|甭管)|[怎咋]么?还")
+_ANOTHER_VERDICT = phrase("[，。； ][^，。； ]{2,7}(?:通过|批准|同意|[准批]了|不批|驳回|退回)")
 _HE = phrase("[他她](?![们俩])")
 _ONLY_LEADS_ON = phrase(f"(?:[{PAUSES}]+|另外|然后|顺便|对了|还有|不过|[再先])*$")
 _WAS_PUT_DOWN = phrase(f"(?:[记录登](?:上|一下)|登记)[{PAUSES}]*$")
@@ -88,7 +90,8 @@ def beside_a_word(said: Said) -> Iterator[BesideAWord]:
     before = _ONLY_LEADS_ON.sub("", order.before, count=1).replace(HIM, name)
     asks = "？" * order.before.rstrip().endswith("？")
     is_his_to_answer = asks and order.how == "asks"  # 二组开没开？你帮我问一下陈立
-    if len(before) >= A_MATTER and not is_his_to_answer and (word := _as_a_word(order, order.behind)):
+    is_a_matter = len(before) >= A_MATTER and not is_his_to_answer and not _ONLY_GRUMBLES.search(before)
+    if is_a_matter and not _ANOTHER_VERDICT.search(order.behind) and (word := _as_a_word(order, order.behind)):
         yield BesideAWord(
             before + asks, word, is_apart=_IS_APART.search(order.before + order.head) is not None
         )

@@ -4,7 +4,7 @@ import re
 
 from bot.domain.activity import Event
 from bot.domain.permissions import may_rank
-from bot.language.exactly.its_point import ItsPoint
+from bot.language.exactly.its_point import ItsPoint, anybody, by_gist
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import PERIOD
@@ -54,6 +54,14 @@ def _who_served(said: Said) -> Reading:
 
 
 POINTS = (
+    ItsPoint(
+        phrase(
+            "^(?!.*(?:[0-9]号|支部|星|评议|等次)).*(?:(?:程度|问题的?(?:等级|轻重))(?:一共|都)?[分有为]+哪?[几些]|问题分哪?几[档级等]"
+            "|(?:(?:一般|较重|严重|轻微)(?:问题)?[和跟与、]?){2,3}是?(?:怎么|咋|如何|有什么|有啥)(?:区?分|区别|划分|界定))"
+        ),
+        anybody,
+        by_gist(Intent.QUERY_RULE, "severities"),
+    ),
     ItsPoint(
         phrase("^[^，。]{2,10}谁(?:没来过?(?:开会)?|没有?全勤)[啊呀？?]*$"),
         lambda speaker: speaker.offices,

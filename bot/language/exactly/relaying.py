@@ -58,7 +58,8 @@ _ONLY_FOR_WHOM = phrase(
 )
 """汇总一下发我，下午给许书记"""
 _ORDER = phrase(f"[那你]*[让叫喊](?P<who>{NAME})(?P<words>[^，。了]*[前内]把[^了]+)")
-_HAVE_IT_LOGGED = phrase("(?:[帮给替]我|你给)[登记][上一]下?[吧啊。]*$")
+_OTHERS_SAY = phrase("(?:[，。 ][^，。 跟和给对你您]{0,5}(?:同志|他们|人家|社区)|[听据])说")
+_HAVE_IT_LOGGED = phrase("(?:[帮给替]我|你给|能不能给?)[登记][上一]下?[吧啊。]*$")
 _IS_TO_BE_HANDED_IN = phrase("^(?!.*(?:告|说|讲|让|叫)).*整改.*[，。 ](?:报上去|提交验收)吧?。?$")
 _TELLS = phrase("告|说|讲|问|通知|提醒|[让叫请]")
 _THEIR_SECRETARIES = phrase(f"的支部[，。 ][^，。]{{0,8}}{NAME}")
@@ -112,7 +113,7 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
     if (
         whom is None
         or place is None
-        or (_HAVE_IT_LOGGED.search(said.words) and not _TELLS.search(said.words))
+        or (_HAVE_IT_LOGGED.search(said.words) and not _TELLS.search(_OTHERS_SAY.sub("", said.words)))
     ):
         return None
     if said.has(_ONLY_A_PLAN) or _NOT_TO_HIM.search(said.text, 0, whom.place.start):

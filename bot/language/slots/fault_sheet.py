@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding, Values
 from bot.language.marking.branches import ALL, OWN
-from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.fault_words import BY_THEN, DEFECT, GRADE, ROWS, WHEN, rows_at, term_in
@@ -27,7 +27,7 @@ _TERMS = frozenset({"days", "due_on"})
 
 _COUNT = f"(?:{NUMBER}|[一两俩仨])"
 _NEXT_POINT = (
-    f"(?:^|(?<=[，。；： \n啊）]))(?:{NUMBER}[、.．）)]|{NUMBER}是)|（{NUMBER}）|其{_COUNT}，|(?<![第{DAY[1:-1]}])再?{_COUNT}个?是|[+＋]"
+    f"(?:^|(?<=[，。；： \n啊）]))(?:{NUMBER}[、.．）)]|{NUMBER}是)|(?<= ){NUMBER}(?={PERIOD}|{EVENT})|（{NUMBER}）|其{_COUNT}，|(?<![第{DAY[1:-1]}])再?{_COUNT}个?是|[+＋]"
     f"|(?<=[^，。；： 没])(?:还有{_COUNT}?个?|再{_COUNT}个|完了|然后)(?=..)"
 )
 _CUT = phrase(

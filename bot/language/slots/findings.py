@@ -103,7 +103,7 @@ def _with_points(said: Said) -> Said:
     """两个问题 1党费缺 2记录雷同: numbers that only count the points, typed without a sign."""
     bare = [one for one in re.finditer(NUMBER, said.text) if said.marks.plain(one[0]) in ("1", "2", "3", "4")]
     counts = [one for one in bare if not _COUNTS_THINGS.match(said.text, one.end())]
-    if "问题" not in said.words or [said.marks.value(one[0]) for one in counts][:2] != [1, 2]:
+    if not _ANNOUNCES.search(said.words) or [said.marks.value(one[0]) for one in counts][:2] != [1, 2]:
         return said
     text = said.text
     for one in counts:
@@ -111,6 +111,7 @@ def _with_points(said: Said) -> Said:
     return said.part(text)
 
 
+_ANNOUNCES = phrase("问题|支部[有记共]?[两三四][条项]")
 _COUNTS_THINGS = phrase("[）)、．.，：个条次人名份张本项处分]")
 
 

@@ -223,6 +223,7 @@ class _Clerk:
         new, draft = found["new"].strip("“”"), self.draft
         nth = next((at for name, at in _NTH.items() if (found["nth"] or "").startswith(name)), None)
         what = _EACH_OF_THEM.sub("", found["what"])
+        what += "给我" * (words.startswith("给我", found.end("what")) and f"{what}给我" in draft.text)
         if draft.called(what) and draft.values(new) and self._by_its_values(new):
             return True
         if old := draft.quoted(what):

@@ -11,6 +11,7 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import ANY_MARK, DAY, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.findings import severity_of
 
 LAST_DAY, MOST_UNREAD = 31, 10
 _SHIFT = (
@@ -19,13 +20,13 @@ _SHIFT = (
 )
 _VALUE = phrase(
     f"{_SHIFT}|(?P<step>(?:往?上(?:提|调)|[提升]高?|(?P<down>往?下[降调]|降低?)))(?:一|{NUMBER})个?[档级]"
-    f"|(?P<grade>一般|较重|严重)|(?P<day>{DAY}|{PERIOD}[底末])|(?P<hour>{PART}?{TIME})"
+    f"|(?P<grade>一般|较重|严重|轻微|较轻)|(?P<day>{DAY}|{PERIOD}[底末])|(?P<hour>{PART}?{TIME})"
     f"|(?P<place>{A_PLACE})|(?P<who>{NAME}|我(?:自己|本人)?(?=来|负责|办))|(?P<number>{NUMBER})"
 )
 _SAYS_NOTHING = phrase(
     "(?:时间|日期|日子|期限|人|地点|程度)都?不[变动换改]|同一时间|当天|别的就这样|[改换]个?(?:时间|地方)"
     "|期限|时间|日期|日子|程度|地点|责任人|负责人?|应该?[是为]?|提前|推迟|顺延|放宽|宽限|还是|可以|我们|他们|咱们|完成|整改|之?前|问题"
-    "|[改换挪推调放定提延给归分交算按是成为到在至去用让由来也再就得要都那个把人开办行好了吧哈啊呢嗯呃哦→>-]"
+    "|[改换挪推调放定提延限给归分交算按是成为到在至去用让由来也再就得要都那个把人开办行好了吧哈啊呢嗯呃哦→>-]"
 )
 _WORDS_ANEW = phrase("[“”：]|[改写][成为](?!.{0,2}$)|补充|[加补]上|注明|写清")
 _FACT_CALLED = {
@@ -100,7 +101,8 @@ def _shifted(row: OnARow, said: Said, sign: int) -> Facts:
 def _graded(row: OnARow, found: re.Match[str]) -> Facts:
     grades = list(GRADES.values())
     at = grades.index(row.facts[Fact.GRADE]) + (-1 if found["down"] else 1)
-    return {Fact.GRADE: found["grade"] or grades[min(max(at, 0), len(grades) - 1)]}
+    named = found["grade"] and GRADES[severity_of(found["grade"]) or "minor"]
+    return {Fact.GRADE: named or grades[min(max(at, 0), len(grades) - 1)]}
 
 
 def _person(row: OnARow, who: Said, said: Said) -> Facts:
