@@ -45,7 +45,9 @@ def services_lacking(work: Work, house: House, by: Person, branch: str, today: d
         return ""
     scores = standing(year_of(work, house, by, branch, today.year, today)).scores
     steps = [step for one in scores if isinstance(one.indicator.measure, Volunteering) for step in one.steps]
-    return "".join(f"\n支部要得满分：{one.text}，{wording.by(one.by, today)}。" for one in steps[:1] if one.by >= today)
+    return "".join(
+        f"\n支部要得满分：{one.text}，{wording.by(one.by, today)}。" for one in steps[:1] if one.by >= today
+    )
 
 
 def talks_lacking(work: Work, house: House, by: Person, branch: str, today: date) -> str:

@@ -46,6 +46,9 @@ def asked_of_it(message: Message, alone: Understanding, said: Said, work: Work) 
     only_inspects = message.sender.roles == {Role.INSPECTOR} and message.sender.offices.isdisjoint(_LEADING)
     may_be = only_inspects or (message.sender.roles and of_that_branch.points_at_it(said.words))
     is_a_deed = alone.asked is None and any(one.intent in WRITES for one in alone.readings)
+    may_be = may_be and not (
+        message.intent is Intent.QUERY_RULE and message.slots.get("what") == "severities"
+    )
     if not may_be or is_a_deed or message.tap is not None or not of_that_branch.asked_of(said, ""):
         return None
     branch = in_hand(message, work, or_pushed=of_that_branch.points_at_it(said.words))

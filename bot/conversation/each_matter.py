@@ -32,7 +32,6 @@ from bot.language.marking.marks import BRANCH
 from bot.language.marking.mood import forwarded
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
-from bot.language.marking.said import Said
 from bot.store.work import Work
 
 _SORTS = {
@@ -103,9 +102,15 @@ def _parts(
     is_more = (len(found) > 1 or (of_things and among_others)) and standing_apart.is_more(found, usual)
     if not is_more and not standing_apart.strays(found, usual, named) and not _is_in_a_note(runs, usual):
         return ()
-    parts = [(run.words, run.readings) for run in sorted(runs, key=_only_visited) if run.readings]
+    parts: list[tuple[str, Sequence[Reading]]] = [
+        (run.words, run.readings) for run in sorted(runs, key=_only_visited) if run.readings
+    ]
     if any(map(_only_visited, runs)):
-        parts = [(said.words, _faults_left_out(found, usual)), *parts, (said.words, _also_visited(said, found))]
+        parts = [
+            (said.words, _faults_left_out(found, usual)),
+            *parts,
+            (said.words, _also_visited(said, found)),
+        ]
     return tuple(PartSaid(words, Understanding(tuple(map(shown_first, its)))) for words, its in parts if its)
 
 
@@ -122,7 +127,11 @@ def _also_visited(said: Said, found: Sequence[Reading]) -> list[Reading]:
     known = {name for one in visits for name in one.slots.get("branches", [one.slots.get("branch")])}
     others = [one for one in dict.fromkeys(said.values(BRANCH)) if one not in known]
     is_of_all = said.says(ProblemCue.ALL_ARE_INSPECTED)
-    return [Reading(visits[0].intent, {**visits[0].slots, "branch": one, "branches": [one]}) for one in others if is_of_all]
+    return [
+        Reading(visits[0].intent, {**visits[0].slots, "branch": one, "branches": [one]})
+        for one in others
+        if is_of_all
+    ]
 
 
 def _hands_in_what_it_disputes(found: Sequence[Reading]) -> bool:

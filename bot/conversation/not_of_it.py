@@ -5,6 +5,7 @@ recorded since the card was shown, the message is tried as a matter of its own.
 """
 
 from contextlib import suppress
+from datetime import date
 
 from bot.chat import Reply
 from bot.conversation import waiting
@@ -24,7 +25,7 @@ from bot.domain.refusal import Refusal
 from bot.language.cards.only_a_remark import is_only_a_remark
 from bot.language.cards.plain_yes import is_a_soft_yes, is_said_to_anybody, only_acknowledges, says_that_one
 from bot.language.context import replies
-from bot.language.intents import NONE_OF_THESE, SHOWN_FIRST, Intent, Reading, Settles, Understanding
+from bot.language.intents import NONE_OF_THESE, SHOWN_FIRST, Intent, Reading, Settles, Slots, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.text.normalise import clean
@@ -102,12 +103,26 @@ def is_done(message: Message, card: Pending, work: Work) -> bool:
         granted = "".join(one.text.partition("\n")[0] for one, _ in since if one.text.startswith("已批准："))
         if all(kept["slots"]["name"] in granted for kept in card.readings):
             return True
+    if all(
+        kept["intent"] == Intent.LOG_STUDY and _is_logged(message, kept["slots"], card, work)
+        for kept in card.readings
+    ):
+        return True
     items = [kept["slots"].get("item") for kept in card.readings]
     cases = (work.cases.get(one) if isinstance(one, str) else None for one in items)
     return all(
         case and any(one.by == message.sender.account and one.at > card.asked_at for one in case.steps)
         for case in cases
     )
+
+
+def _is_logged(message: Message, study: Slots, card: Pending, work: Work) -> bool:
+    """He has said it all anew, and that was written: as long, on that day, and of the same or more."""
+    if "date" not in study or not work.studies.own(message.sender.account, card.asked_at):
+        return False
+    on, topic = date.fromisoformat(study["date"]), study.get("topic", "")
+    known = work.studies.entries(message.sender.account, on, on)
+    return any(one.minutes == study.get("minutes") and topic in one.topic for one in known)
 
 
 def as_its_own(

@@ -118,6 +118,7 @@ _SOURCES: Mapping[Intent, Mapping[Fact, str]] = {
         Fact.HOW: _value("方式|形式", "线[上下]|网[络上]|集中|现场", f"培训|学|{EVENT}"),
         Fact.WORDING: _words("主题|内容|名称|班次|[做学]的(?=是)"),
     },
+    Intent.CHECK_IN: {Fact.PEOPLE: f"{_JOINS}|把?{_SOME}(?:去掉|删掉|不用签)(?:[， ][他她]们?自己签)?"},
     Intent.LOG_DUES: {
         Fact.WHEN: _value("月份", PERIOD),
         Fact.HOW: f"(?:还?没有?|已经|都)[收交]齐|{_SOME}[还也]*没交",

@@ -91,7 +91,11 @@ def beside_a_word(said: Said) -> Iterator[BesideAWord]:
     asks = "？" * order.before.rstrip().endswith("？")
     is_his_to_answer = asks and order.how == "asks"  # 二组开没开？你帮我问一下陈立
     is_a_matter = len(before) >= A_MATTER and not is_his_to_answer and not _ONLY_GRUMBLES.search(before)
-    if is_a_matter and not _ANOTHER_VERDICT.search(order.behind) and (word := _as_a_word(order, order.behind)):
+    if (
+        is_a_matter
+        and not _ANOTHER_VERDICT.search(order.behind)
+        and (word := _as_a_word(order, order.behind))
+    ):
         yield BesideAWord(
             before + asks, word, is_apart=_IS_APART.search(order.before + order.head) is not None
         )

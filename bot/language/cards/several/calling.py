@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from bot.language.cards.drafting.values import Marked
-from bot.language.cards.several.on_a_row import MEETINGS, Fact, OnARow
+from bot.language.cards.several.on_a_row import MEETINGS, OnARow, RowFact
 from bot.language.cards.shown import ANY_NOUN, Shown
 from bot.language.intents import Intent
 from bot.language.marking.days import Tense
@@ -176,13 +176,13 @@ def _cut(
 
 def _has(row: OnARow, fact: Said) -> bool:
     """A day, a month, an hour, a time of day, a severity, or the number of a room or a day."""
-    day, hour = row.day, row.facts.get(Fact.HOUR, "")
+    day, hour = row.day, row.facts.get(RowFact.HOUR, "")
     if not ANY_MARK.fullmatch(fact.text):
-        return row.facts.get(Fact.GRADE) == fact.words
+        return row.facts.get(RowFact.GRADE) == fact.words
     if re.fullmatch(ITEM, fact.text):
         return row.intent in MEETINGS and day is not None and fact.words.startswith(f"{day.day}号")
     if number := fact.first(NUMBER):
-        return fact.words in row.facts.get(Fact.PLACE, "") or (day is not None and day.day == number > 9)
+        return fact.words in row.facts.get(RowFact.PLACE, "") or (day is not None and day.day == number > 9)
     if time := fact.time():
         return bool(hour) and int(time.at[:2]) % 12 == int(hour[:2]) % 12 and time.at[2:] == hour[2:]
     if fact.first(PART):

@@ -15,7 +15,7 @@ MEETINGS = frozenset({Intent.PLAN_MEETING, Intent.LOG_MEETING})
 PROBLEMS = frozenset({Intent.ADD_FINDING, Intent.PLAN_ITEM})
 
 
-class Fact(Enum):
+class RowFact(Enum):
     DAY = auto()
     HOUR = auto()
     PLACE = auto()
@@ -25,14 +25,14 @@ class Fact(Enum):
     """The one member who was missing."""
 
 
-Facts = dict[Fact, str]
+Facts = dict[RowFact, str]
 
 _PLAINLY = {
-    Fact.DAY: "改到{}",
-    Fact.HOUR: "改到{}",
-    Fact.PLACE: "地点改为{}",
-    Fact.GRADE: "程度改为{}",
-    Fact.OWNER: "责任人改为{}",
+    RowFact.DAY: "改到{}",
+    RowFact.HOUR: "改到{}",
+    RowFact.PLACE: "地点改为{}",
+    RowFact.GRADE: "程度改为{}",
+    RowFact.OWNER: "责任人改为{}",
 }
 _QUOTED, _ITS_TERM = phrase("“([^”]+)”"), phrase("(?<=，期限)(?:[0-9]{4}年)?[0-9]+月[0-9]+日")
 
@@ -50,13 +50,17 @@ class OnARow:
 
     def orders(self, wanted: Facts) -> list[str]:
         """For what is not so already, as they would be said to a card with nothing else on it."""
-        known = {fact: it for fact, it in self.facts.items() if not (fact is Fact.GRADE and self.is_ungraded)}
+        known = {
+            fact: it for fact, it in self.facts.items() if not (fact is RowFact.GRADE and self.is_ungraded)
+        }
         return [self._order(fact, it) for fact, it in wanted.items() if known.get(fact) != it]
 
-    def _order(self, fact: Fact, it: str) -> str:
-        if fact is Fact.AWAY:
+    def _order(self, fact: RowFact, it: str) -> str:
+        if fact is RowFact.AWAY:
             return f"不是{self.facts[fact]}，是{it}"
-        return "期限" * (fact is Fact.DAY and self.intent is Intent.ADD_FINDING) + _PLAINLY[fact].format(it)
+        return "期限" * (fact is RowFact.DAY and self.intent is Intent.ADD_FINDING) + _PLAINLY[fact].format(
+            it
+        )
 
 
 def in_full(day: date) -> str:
@@ -75,12 +79,12 @@ def _on_it(card: Shown, at: int, marked: Marked) -> OnARow:
     day = date.fromisoformat(told) if told else marked(term[0]).glance(Tense.FUTURE) if term else None
     away = [*(one["name"] for one in slots.get("leave", ())), *slots.get("absent", ())]
     facts = {
-        Fact.DAY: day and in_full(day),
-        Fact.HOUR: slots.get("time"),
-        Fact.PLACE: slots.get("place"),
-        Fact.GRADE: intent is Intent.ADD_FINDING and GRADES[slots.get("severity", "minor")],
-        Fact.OWNER: intent is Intent.PLAN_ITEM and slots.get("name"),
-        Fact.AWAY: len(away) == 1 and away[0],
+        RowFact.DAY: day and in_full(day),
+        RowFact.HOUR: slots.get("time"),
+        RowFact.PLACE: slots.get("place"),
+        RowFact.GRADE: intent is Intent.ADD_FINDING and GRADES[slots.get("severity", "minor")],
+        RowFact.OWNER: intent is Intent.PLAN_ITEM and slots.get("name"),
+        RowFact.AWAY: len(away) == 1 and away[0],
     }
     matter = _QUOTED.search(line) if intent in PROBLEMS else None
     shown = {fact: str(it) for fact, it in facts.items() if it}

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 
 from bot.language.cards.other_facts import A_PLACE
-from bot.language.cards.several.on_a_row import GRADES, PROBLEMS, Fact, Facts, OnARow, in_full
+from bot.language.cards.several.on_a_row import GRADES, PROBLEMS, Facts, OnARow, RowFact, in_full
 from bot.language.intents import Intent
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import ANY_MARK, DAY, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
@@ -30,12 +30,12 @@ _SAYS_NOTHING = phrase(
 )
 _WORDS_ANEW = phrase("[“”：]|[改写][成为](?!.{0,2}$)|补充|[加补]上|注明|写清")
 _FACT_CALLED = {
-    Fact.GRADE: phrase("程度|轻重|等级|档"),
-    Fact.PLACE: phrase("地[点方]|屋|会议室"),
-    Fact.HOUR: phrase("时间|钟点"),
-    Fact.DAY: phrase("日[期子]|期限|时间|同?一天"),
-    Fact.OWNER: phrase("人|[他她]们?俩|名字"),
-    Fact.AWAY: phrase("人|[他她]们?俩|名字|请假"),
+    RowFact.GRADE: phrase("程度|轻重|等级|档"),
+    RowFact.PLACE: phrase("地[点方]|屋|会议室"),
+    RowFact.HOUR: phrase("时间|钟点"),
+    RowFact.DAY: phrase("日[期子]|期限|时间|同?一天"),
+    RowFact.OWNER: phrase("人|[他她]们?俩|名字"),
+    RowFact.AWAY: phrase("人|[他她]们?俩|名字|请假"),
 }
 
 
@@ -62,20 +62,20 @@ def _value(found: re.Match[str], said: Said, row: OnARow) -> Facts:
     if found["by"]:
         return _shifted(row, part, -1 if found["sooner"] else 1)
     if found["step"] or found["grade"]:
-        return _graded(row, found) if Fact.GRADE in row.facts else {}
+        return _graded(row, found) if RowFact.GRADE in row.facts else {}
     if found["hour"]:
         time = part.time()
-        is_so = time and time.at == row.facts.get(Fact.HOUR)
-        return {Fact.HOUR: row.facts[Fact.HOUR] if is_so else part.words} if is_a_plan else {}
+        is_so = time and time.at == row.facts.get(RowFact.HOUR)
+        return {RowFact.HOUR: row.facts[RowFact.HOUR] if is_so else part.words} if is_a_plan else {}
     if found["who"]:
         return _person(row, part, said)
     number = part.first(NUMBER) if found["number"] else None
     if found["place"] or (number or 0) > LAST_DAY:
-        room = re.sub("[0-9]{3,4}", part.words, row.facts.get(Fact.PLACE, "")) if number else part.words
-        return {Fact.PLACE: room} if is_a_plan and part.words in room else {}
+        room = re.sub("[0-9]{3,4}", part.words, row.facts.get(RowFact.PLACE, "")) if number else part.words
+        return {RowFact.PLACE: room} if is_a_plan and part.words in room else {}
     if found["number"] and not (part.words.isdecimal() and len(part.words) == 2):
         return {}
-    return {Fact.DAY: _day(row, part)}
+    return {RowFact.DAY: _day(row, part)}
 
 
 def _day(row: OnARow, said: Said) -> str:
@@ -88,27 +88,27 @@ def _day(row: OnARow, said: Said) -> str:
 
 
 def _shifted(row: OnARow, said: Said, sign: int) -> Facts:
-    length, hour = said.length(), row.facts.get(Fact.HOUR)
+    length, hour = said.length(), row.facts.get(RowFact.HOUR)
     if length is not None and (length.days or length.workdays) and row.day is not None:
-        return {Fact.DAY: in_full(length.moved(row.day, sign, said.calendar))}
+        return {RowFact.DAY: in_full(length.moved(row.day, sign, said.calendar))}
     if length is None or not length.minutes or hour is None or row.intent is not Intent.PLAN_MEETING:
         return {}
     hours, minutes = map(int, hour.split(":"))
     then = datetime.combine(row.day or date.max, said.at.timetz()).replace(hour=hours, minute=minutes)
-    return {Fact.HOUR: f"{then + timedelta(minutes=length.minutes * sign):%H:%M}"}
+    return {RowFact.HOUR: f"{then + timedelta(minutes=length.minutes * sign):%H:%M}"}
 
 
 def _graded(row: OnARow, found: re.Match[str]) -> Facts:
     grades = list(GRADES.values())
-    at = grades.index(row.facts[Fact.GRADE]) + (-1 if found["down"] else 1)
+    at = grades.index(row.facts[RowFact.GRADE]) + (-1 if found["down"] else 1)
     named = found["grade"] and GRADES[severity_of(found["grade"]) or "minor"]
-    return {Fact.GRADE: named or grades[min(max(at, 0), len(grades) - 1)]}
+    return {RowFact.GRADE: named or grades[min(max(at, 0), len(grades) - 1)]}
 
 
 def _person(row: OnARow, who: Said, said: Said) -> Facts:
     names = [one.name for one in who.known()] if who.first(NAME) else [said.speaker.name]
-    is_instead = Fact.AWAY in row.facts and said.text.startswith(("是", "换", "改"))
-    fact = Fact.OWNER if row.intent is Intent.PLAN_ITEM else Fact.AWAY if is_instead else None
+    is_instead = RowFact.AWAY in row.facts and said.text.startswith(("是", "换", "改"))
+    fact = RowFact.OWNER if row.intent is Intent.PLAN_ITEM else RowFact.AWAY if is_instead else None
     return {fact: names[0]} if fact and names else {}
 
 
@@ -116,5 +116,5 @@ def as_on(other: OnARow, row: OnARow, words: str) -> Facts:
     """The facts of the other row that the words name; if they name none, the one in which the two differ."""
     differ = [fact for fact, it in other.facts.items() if row.facts.get(fact, it) != it]
     named = [fact for fact in _FACT_CALLED if _FACT_CALLED[fact].search(words)]
-    meant: Sequence[Fact] = [one for one in differ if one in named] if named or differ[1:] else differ
+    meant: Sequence[RowFact] = [one for one in differ if one in named] if named or differ[1:] else differ
     return {fact: other.facts[fact] for fact in meant}
