@@ -13,51 +13,69 @@ from bot.conversation.for_others import shown_first
 from bot.conversation.handling import Unwanted, together
 from bot.conversation.hearing import MustWrite
 from bot.conversation.router import Message
+from bot.conversation.rows_written import NONE, just_written, taken_back
 from bot.conversation.second_try import Tried, tried
 from bot.conversation.yes_by_name import as_shown
 from bot.language.cards.several.each_row import OfARow, RowFate, of_each_row
 from bot.language.cards.several.on_a_row import PROBLEMS
+from bot.language.cards.shown import Shown
 from bot.language.context import how_it_went
 from bot.language.intents import Intent, Reading
 from bot.language.slots.nudging import WORDS
-from bot.store.pendings import Pending
 from bot.store.work import Work
 
 
-def answered(message: Message, goes_on: AsTheNextMessage, work: Work, *, may_write: bool) -> Reply | None:
+def answered(
+    message: Message, goes_on: AsTheNextMessage, work: Work, *, is_plain: bool, may_write: bool
+) -> Reply | None:
     """All that comes of it is the card once more. None unless every matter that he would change is changed.
+
+    Args:
+        is_plain: it is plainly a matter of its own, unless a card waits.
 
     Raises:
         MustWrite: it speaks of rows, and seemed only to ask.
     """
-    may_be = message.is_typed_in_private and message.intent is not Intent.REFUSE_SECRET
-    card = waiting.current(message, work) if may_be else None
-    if card is None or not card.readings or message.at - card.asked_at > waiting.JUST:
+    if not message.is_typed_in_private or message.intent is Intent.REFUSE_SECRET:
         return None
-    has_rows = card.readings[1:] or waiting.waits(card).readings[0].intent in PROBLEMS
-    shown = as_shown(card, work) if has_rows else None
+    written, waits = _before_him(message, work, is_plain=is_plain)
+    shown = Shown([*written.readings, *waits.readings], [*written.lines, *waits.lines], is_in_sight=True)
+    if not shown.readings or not (shown.readings[1:] or shown.readings[0].intent in PROBLEMS):
+        return None
     marked = partial(message.reader.marked, speaker=message.sender, at=message.at)
-    told = of_each_row(marked(message.text), shown, marked) if shown and shown.is_in_sight else {}
-    if shown is None or not told:
+    told = of_each_row(marked(message.text), shown, marked)
+    may_be_news = any(told[at].clauses for at in written.rows) if told else False
+    if not told or may_be_news:
         return None
     if not may_write:
         raise MustWrite
-    reply = RowApart(message, card, goes_on, work).with_each(shown.readings, told)
+    reply = RowApart(message, goes_on, work).with_each(shown.readings, told, len(written.readings))
     if reply is not None:
         last_exchange.remember(message, reply, work)
     return reply
 
 
+def _before_him(message: Message, work: Work, *, is_plain: bool) -> tuple[Shown, Shown]:
+    """What the last answer has written, and its card. Neither, where something else waits."""
+    card = waiting.current(message, work)
+    if card is None:
+        return NONE if is_plain else just_written(message, work), NONE
+    shown = as_shown(card, work) if card.shown and message.at - card.asked_at <= waiting.JUST else None
+    return (just_written(message, work), shown) if shown and shown.is_in_sight else (NONE, NONE)
+
+
 @dataclass(frozen=True, slots=True)
 class RowApart:
     message: Message
-    card: Pending
     goes_on: AsTheNextMessage
     work: Work
 
-    def with_each(self, rows: Sequence[Reading], told: Mapping[int, OfARow]) -> Reply | None:
+    def with_each(self, rows: Sequence[Reading], told: Mapping[int, OfARow], written: int) -> Reply | None:
+        """The first so many are `written`: they come onto the card only where they change or go."""
+        gone = [rows[at] for at in range(written) if told[at].fate is RowFate.GOES]
+        shown = [at for at in range(len(rows)) if at >= written or told[at].fate is RowFate.CHANGES]
         with suppress(Unwanted), self.work.savepoint():
-            now = [one for at, row in enumerate(rows) for one in self._after(row, told[at])]
+            now = [*(one for at in shown for one in self._after(rows[at], told[at])), *taken_back(gone)]
             if not now:
                 raise Unwanted
             return self._showing(now).reply
@@ -93,7 +111,7 @@ class RowApart:
         return row
 
     def _showing(self, rows: Sequence[Reading]) -> Tried:
-        self.work.pending.drop(self.card.address)
+        self.work.pending.drop(str(self.message.address))
         answer = replace(self.message, answers=True, is_pieced=True)
         card = tried(self.message, partial(together, answer, [*map(shown_first, rows)], self.work), self.work)
         if card.wrote or len(card.waits) != len(rows) or not how_it_went.is_a_card(card.reply.text):

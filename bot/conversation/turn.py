@@ -138,9 +138,8 @@ class Dialogue:
         work.acting(
             actor=heard.speaker.account, source=heard.incoming.address.platform, message_id=heard.incoming.id
         )
-        if card := row_apart.answered(
-            message, partial(self._goes_on, message, work), work, may_write=may_write
-        ):
+        goes_on, is_plain = partial(self._goes_on, message, work), bool(heard.sense.plain)
+        if card := row_apart.answered(message, goes_on, work, is_plain=is_plain, may_write=may_write):
             return card
 
         def answer(*, is_pieced: bool) -> Reply:

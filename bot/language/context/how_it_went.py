@@ -120,6 +120,11 @@ def is_only_a_card(shown: str) -> bool:
     return shown.startswith("【请确认】") and shown.rpartition("\n")[2].startswith("确认请回复")
 
 
+def studies_and_talks_logged(shown: str) -> int:
+    receipt = shown.partition("【请确认】")[0].splitlines()
+    return sum(one.startswith("已登记谈心谈话") or ("已登记：" in one and "自学" in one) for one in receipt)
+
+
 def has_logged_own_study(shown: str) -> bool:
     return "自学" in shown
 

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
+from itertools import pairwise
 from typing import NamedTuple
 
 from bot.language.cards.drafting.values import Marked
@@ -10,51 +11,67 @@ from bot.language.cards.several.on_a_row import MEETINGS, OnARow, RowFact
 from bot.language.cards.shown import ANY_NOUN, Shown
 from bot.language.intents import Intent
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, ITEM, NAME, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.marks import (
+    ANY_MARK,
+    BRANCH,
+    DAY,
+    EVENT,
+    ITEM,
+    LENGTH,
+    NAME,
+    NUMBER,
+    PART,
+    PERIOD,
+    TIME,
+)
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.likeness import telling_pairs
 
+LEADS_IN = 4
+"""So few characters before a call belong to it."""
 Rows = frozenset[int]
 THE_OTHERS: Rows = frozenset({-1})
 """Which they are is known when the whole message has been read."""
 
-_N, _ONE, _AND = "[1-4一二三四]", "[条个项场次](?!月|星期|礼拜|小组|支部|期限|时间)", "[、和跟与]"
+_N, _ONE, _AND = "[1-4一二三四]", "[条个项场次件](?!月|星期|礼拜|小组|支部|期限|时间)", "[、和跟与]"
 _THAT_ONE = "(?:的?[那这]一?[个次条场项回份]?(?:会|问题|事)?|的?(?:里[头面]?|上(?![午课]))|的(?:事|活儿?)?)"
 _BY_PLACE = (
     f"第(?P<places>{_N}(?:(?:{_ONE})?{_AND}?第?{_N}){{0,2}}){_ONE}"
     f"|(?:(?P<end>最?后|前|头)[面头边]?(?:[那这]?(?P<many>[一两二三23])|[那这])|(?P<middle>中间的?[那这]?一?)){_ONE}"
-    "|(?P<which>[前后])者"
+    "|(?P<which>[前后](?=者)|^[上下](?=面的|面那))(?:者|面)"
 )
 _BY_NUMBER = (
     f"(?<![0-9十月到成为至])(?:问题)?(?P<items>(?:[1-9一二三四]号?{_AND}){{0,2}}[1-9一二三四])号(?!之?前)"
 )
 _BARE = (
     f"^(?P<first>去掉|删[掉除]|不要)?(?P<bare>{_N}(?:{_AND}{_N}){{0,2}})"
-    "(?(first)$|(?=都?(?:一般|较重|严重|[改算定]|不[变动要记]|还是|去掉|删|撤)|(?<![0-9])[0-9]))"
+    "(?(first)$|(?=都?(?:一般|较重|严重|[改算定]|不[变动要记]|还是|去掉|删|撤)|口头|(?<![0-9])[0-9]))"
 )
 _IN_WORDS = phrase(f"{_BARE}|(?:{_BY_PLACE}|{_BY_NUMBER})(?:(?:{ANY_NOUN})(?!的[还是改有换人]))?{_THAT_ONE}?")
 _OTHERS = phrase(
     "(?:其[余他它]|剩[下余]|别的|另外?(?=[那一两俩]))的?[那这]?(?:[一两二三几][条个项场次位]|俩|[条个场](?<=[那这].))?(?:会|问题)?的?"
 )
 _ALL = phrase(
-    "(?:[这那]?(?:[两二三几][条个项场次位]会?|[俩仨])也?)?(?:全都|全部|都|(?<![安齐完])全(?![员院体年天])|均|统一|整体|一律|各(?![自位])|每[人个条场项]都?)"
+    "(?:[这那]?(?:[两二三几][条个项场次位回天]会?|[俩仨])也?|每[次回天])?(?:全都|全部|都|(?<![安齐完])全(?![员院体年天])|均|统一|整体|一律|各(?![自位])|每[人个条场项次回]都?)"
 )
 _A_MEETING = phrase(
     f"(?:^{DAY}的?)?(?P<event>{EVENT}|大会(?![议堂场])|上课(?=[那这的]))(?:那天|{_THAT_ONE})?"
 )
 _BY_ITS_KIND = phrase(
-    f"(?:[那把就哦]|[光只][留要])*(?:[那这](?:{NUMBER}|一)?[个条])?"
-    f"(?P<noun>{ANY_NOUN})(?!一?下|大家|全|{NAME}|[他她我]){_THAT_ONE}?"
+    f"(?:[那把就哦]|[光只就][留要记])*(?:[那这](?:{NUMBER}|一)?[个条])?"
+    f"(?P<noun>{ANY_NOUN}|谈(?=的))(?!一?下|大家|全|{NAME}|[他她我]){_THAT_ONE}?"
 )
 _BY_A_FACT = phrase(
-    f"(?P<before>(?:[那把就哦给]|[光只][留要记]|只[下发]给?|就?是|除了|不是)*)"
-    f"(?:(?P<mark>{DAY}|{PERIOD}|{PART}|{TIME}|{NAME}|{BRANCH}|{ITEM})|(?P<words>一般|较重|严重|{NUMBER}))"
+    f"(?P<before>(?:[那把就哦给]|[光只先][留要记]|这次|先|跟|只[下发]给?|就?是|除了|不是)*)"
+    f"(?:(?P<mark>{DAY}|{PERIOD}|{PART}|{TIME}|{NAME}|{BRANCH}|{ITEM}|{LENGTH})(?:他们)?|(?P<words>一般|较重|严重|{NUMBER}))"
     f"(?P<that>{_THAT_ONE})?"
 )
 _BY_ONE_CHARACTER = phrase("(?:涉及|关于)?(?P<it>[一-鿿])[子儿]?(?=的?[那这][条个项]|的事)")
 _ANOTHER_NAME = {"大会": "branch_assembly", "上课": "party_lecture"}
+_THAT_AGAIN = phrase("的?那[个条场次]")
+_ANOTHER_NOUN = {"谈": "谈话"}
 _OF_ANY_CHANGE = phrase("一般|较重|严重|期限|[时日]间|日期|负责|责任|完成|提前|之前|程度|[改换]|月底|下周")
 
 
@@ -81,9 +98,24 @@ class CardRows:
         named = [(one, rows) for one in _A_MEETING.finditer(said.text) if (rows := self._meeting(one, said))]
         if named:
             return list(_cut(said.text, named, said.marks.plain))
+        if len(turns := self._turns(clause)) > 1:
+            return [one for part in turns for one in self.called_in(part)]
         if others := _OTHERS.match(clause):
             return [Calling(THE_OTHERS, clause[others.end() :])]
         return [self._by_kind(said) or self._by_fact(said) or self._by_matter(clause) or self._all(clause)]
+
+    def _turns(self, clause: str) -> list[str]:
+        """政审那个较重小组会那个一般: before the words of a matter that 那个 follows."""
+        starts = {0}
+        for found in _THAT_AGAIN.finditer(clause):
+            begins = (
+                at
+                for at in range(found.start() - 1)
+                if any(clause[at : found.start()] in row.matter for row in self.rows)
+            )
+            starts.add(next(begins, 0))
+        cuts = sorted(at for at in starts if not 0 < at <= LEADS_IN)
+        return [clause[start:end] for start, end in pairwise([*cuts, len(clause)])]
 
     def _one(self, fits: Callable[[OnARow], object]) -> Rows:
         return _if_one({at for at, row in enumerate(self.rows) if fits(row)})
@@ -94,7 +126,7 @@ class CardRows:
             return frozenset({1} if many == 3 else ())
         if end := found["end"] or found["which"]:
             count = min(small(found["many"] or "一"), many)
-            return frozenset(range(many - count, many) if "后" in end else range(count))
+            return frozenset(range(many - count, many) if end[-1] in "后下" else range(count))
         numbers = [
             small(one)
             for one in re.findall("[1-9一二三四]", found["places"] or found["items"] or found["bare"])
@@ -111,7 +143,9 @@ class CardRows:
 
     def _by_kind(self, said: Said) -> Calling | None:
         found = _BY_ITS_KIND.match(said.text)
-        rows = _if_one(self.card.rows_called(found["noun"])) if found else None
+        rows = (
+            _if_one(self.card.rows_called(_ANOTHER_NOUN.get(found["noun"], found["noun"]))) if found else None
+        )
         return Calling(rows, _without(said, found.start("noun"), found.end())) if found and rows else None
 
     def _by_fact(self, said: Said) -> Calling | None:
@@ -127,7 +161,10 @@ class CardRows:
             return Calling(rows, _without(said, found.end("before"), found.end()))
         if not rows or not self.rows[min(rows)].facts or not (found["before"] or said.text[found.end() :]):
             return None
-        is_who_was_away = fact.known() and self.rows[min(rows)].intent is not Intent.PLAN_ITEM
+        is_who_was_away = fact.known() and self.rows[min(rows)].intent not in (
+            Intent.PLAN_ITEM,
+            Intent.LOG_TALK,
+        )
         if is_who_was_away and not said.text.startswith(("换", "改"), found.end()):
             return None
         return Calling(rows, _without(said, found.end("before"), found.end()), is_outright=False)
@@ -146,8 +183,7 @@ class CardRows:
 
     def _all(self, clause: str) -> Calling:
         found = _ALL.search(clause)
-        is_of_one_kind = len({row.intent for row in self.rows}) == 1 and self.rows[0].facts
-        if found is None or not is_of_one_kind:
+        if found is None or not all(row.facts for row in self.rows):
             return Calling(frozenset(), clause)
         words = clause[: found.start()] + clause[found.end() :]
         return Calling(frozenset(self.card.rows), words, is_outright=False)
@@ -180,9 +216,11 @@ def _has(row: OnARow, fact: Said) -> bool:
     if not ANY_MARK.fullmatch(fact.text):
         return row.facts.get(RowFact.GRADE) == fact.words
     if re.fullmatch(ITEM, fact.text):
-        return row.intent in MEETINGS and day is not None and fact.words.startswith(f"{day.day}号")
+        return not row.item and day is not None and fact.words.startswith(f"{day.day}号")
     if number := fact.first(NUMBER):
         return fact.words in row.facts.get(RowFact.PLACE, "") or (day is not None and day.day == number > 9)
+    if fact.first(LENGTH):
+        return row.facts.get(RowFact.LENGTH) == str(fact.minutes())
     if time := fact.time():
         return bool(hour) and int(time.at[:2]) % 12 == int(hour[:2]) % 12 and time.at[2:] == hour[2:]
     if fact.first(PART):
