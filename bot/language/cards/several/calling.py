@@ -60,7 +60,7 @@ _A_MEETING = phrase(
     f"(?:^{DAY}的?)?(?P<event>{EVENT}|大会(?![议堂场])|上课(?=[那这的]))(?:那天|{_THAT_ONE})?"
 )
 _BY_ITS_KIND = phrase(
-    f"(?:[那把就哦]|[光只就][留要记])*(?:[那这](?:{NUMBER}|一)?[个条])?"
+    f"(?:[那把就哦嗯]|[光只就][留要记])*(?:[那这](?:{NUMBER}|一)?[个条])?"
     f"(?P<noun>{ANY_NOUN}|谈(?=的))(?!一?下|大家|全|{NAME}|[他她我]){_THAT_ONE}?"
 )
 _BY_A_FACT = phrase(
@@ -68,8 +68,11 @@ _BY_A_FACT = phrase(
     f"(?:(?P<mark>{DAY}|{PERIOD}|{PART}|{TIME}|{NAME}|{BRANCH}|{ITEM}|{LENGTH})(?:他们)?|(?P<words>一般|较重|严重|{NUMBER}))"
     f"(?P<that>{_THAT_ONE})?"
 )
-_BY_ONE_CHARACTER = phrase("(?:涉及|关于)?(?P<it>[一-鿿])[子儿]?(?=的?[那这][条个项]|的事)")
+_BY_ONE_CHARACTER = phrase(
+    "(?:涉及|关于)?(?P<it>[一-鿿]{1,2}?(?=[子儿]?(?:的?[那这][条个项]|的事))|[一-鿿](?=子))"
+)
 _ANOTHER_NAME = {"大会": "branch_assembly", "上课": "party_lecture"}
+_WHO_WAS_AWAY = phrase("(?:请假|缺席|没来)的人?(?:是|还有|[改换])")
 _THAT_AGAIN = phrase("的?那[个条场次]")
 _ANOTHER_NOUN = {"谈": "谈话"}
 _OF_ANY_CHANGE = phrase("一般|较重|严重|期限|[时日]间|日期|负责|责任|完成|提前|之前|程度|[改换]|月底|下周")
@@ -142,6 +145,10 @@ class CardRows:
         return _if_one(rows)
 
     def _by_kind(self, said: Said) -> Calling | None:
+        if _WHO_WAS_AWAY.match(said.text) and (
+            held := self._one(lambda row: row.intent is Intent.LOG_MEETING)
+        ):
+            return Calling(held, said.words)
         found = _BY_ITS_KIND.match(said.text)
         rows = (
             _if_one(self.card.rows_called(_ANOTHER_NOUN.get(found["noun"], found["noun"]))) if found else None
@@ -177,7 +184,7 @@ class CardRows:
         rows = _if_one({at for at, its in enumerate(heard) if len(its) == most > 0})
         if not rows and (found := _BY_ONE_CHARACTER.match(clause)):
             rows = self._one(
-                lambda row: found["it"] in row.matter or (found["it"] == "钱" and "费" in row.matter)
+                lambda row: found["it"][-1] in row.matter or (found["it"] == "钱" and "费" in row.matter)
             )
         return Calling(rows, clause, is_outright=False) if rows else None
 

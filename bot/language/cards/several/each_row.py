@@ -23,10 +23,10 @@ _WITHOUT_A_PAUSE = phrase(
 _IN_PASSING = phrase(
     "(?:抱歉|不好意思|不对|[改弄搞说写]?错了|等会?儿?|一?下|重说|我再想想|[哦嗯哎啊呃呀好行对的了吧])+"
 )
-_LEADS_IN = phrase("^(?:另外|还有|不过|但是?|就是|我再想想啊?|那个?(?!天)|[把哦呃])+")
+_LEADS_IN = phrase("^(?:另外|不过|但是?|就是|我再想想啊?|那个?(?!天)|[把哦呃])+")
 _ONLY = phrase("(?:这次|先)*(?:[光只就]?保?留|就记|[光只](?:[要记排开]|[下发]给?|登记))(?:就[行好])?[了吧]*")
 _GOES = phrase(
-    "(?:[这那][条个次回]|[就先也还是]|请?把[他它]们?|口头提醒.|不好意思算)*"
+    "(?:[这那][条个次回]|[就先也还是]|请?把[他它]们?|口头提醒.|不好意思算|我这边)*"
     "(?:(?:不[要用必]?|别)(?:另外|单独|再|往上|重复)*(?:[发记开上提写排报算]|(?<=别)重|叫我|登记?|安排|(?<=要|用))|[去拿划删撤](?:掉|去|下来)|删除?|撤销?|取消|算了|去了(?=吧)|放放)[了吧啊啦]*"
 )
 _ITS_MATTER = phrase("^.{1,8}?(?:的事|那[条个项事]|的)")
@@ -53,7 +53,7 @@ _LIKE = phrase(
     "[跟和与](?P<other>[^，跟和与]{2,8}?)(?:放在?|是|定在?)?(?P<how>一样|同一天|一天|一个(?:期限|时间|地方))"
 )
 _IN_TURN = phrase(
-    "[^，。]{0,4}?(?:依次|分别)(?P<values>[^。]+?)(?:，(?:其[他余]不变|以这个为准))?。?|[^一]{0,16}一个(?P<two>[^，。]+，?另?一个[^，。]+)(?:[，。].*)?"
+    "[^，。]{0,4}?(?:依次|分别|都[^，。]{1,8}，(?=[^，。]{2,6}[和、][^，。]{2,6}$))(?P<values>[^。]+?)(?:，(?:其[他余]不变|以这个为准))?。?|[^一]{0,16}一个(?P<two>[^，。]+，?另?一个[^，。]+)(?:[，。].*)?"
 )
 _BETWEEN_VALUES = phrase("，?另?一个|[、和， ]")
 
@@ -180,7 +180,8 @@ class _Telling:
         return self._all - self._named if self._in_hand == THE_OTHERS else self._in_hand
 
     def _of(self, calling: Calling, clause: str) -> None:
-        words = _LEADS_IN.sub("", calling.words)
+        goes_on = calling.rows and clause.startswith("还有")  # else it may add somebody
+        words = _LEADS_IN.sub("", calling.words.removeprefix("还有") if goes_on else calling.words)
         is_a_reason = _A_REASON.search(words if calling.is_outright else clause) is not None
         if calling.rows == self._all and not calling.is_outright:
             if is_a_reason or _STAYS.fullmatch(words):

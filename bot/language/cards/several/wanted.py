@@ -57,6 +57,7 @@ def wanted_on(row: OnARow, said: Said) -> Facts:
             return {}
         wanted |= one
     unread = _SAYS_NOTHING.sub("", _VALUE.sub("", said.text))
+    unread = "" if unread in row.matter else unread
     may_say_more = row.intent in PROBLEMS and len(unread) <= MOST_UNREAD and not ANY_MARK.search(unread)
     is_reworded = row.intent in PROBLEMS and _WORDS_ANEW.search(_VALUE.sub("", said.text)) and len(unread) > 3
     return wanted if not unread or (may_say_more and not is_reworded) else {}
