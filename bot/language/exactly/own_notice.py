@@ -17,6 +17,7 @@ _TELL_THEM_ALL = phrase(
     "[，。 ]*[^，。 ]{0,6}(?:(?:发个)?通知[让叫请]?|告诉|[跟给和喊叫])一?下?(?:大家|大伙儿?|全体|各位)[^，。 ]{0,5}(?=[，。！ ]*$|，自愿)"
     "|[，。 ]+(?:你|帮我|给)*(?:发个?通知|通知一?下)(?=[，。！ ]|$)"
 )
+_TELL_NOBODY = phrase("(?:不[要用必]?|别)(?:发个?)?(?:通知|告诉)")
 _WHAT_THEY_ARE_TO_DO = phrase(
     "(?:大家|大伙儿?|全体|各位)请?((?:报名|参加|[穿带戴]|自[带愿]|[准按]时|积极|别迟到|记得|注意)[^，。！吧啊哈 ]{0,4})[，。！吧啊哈 ]*$"
 )
@@ -31,6 +32,8 @@ def to_inspectors(said: Said) -> Understanding | None:
 def of_a_service(said: Said, read: Understanding) -> Understanding | None:
     """明天九点去社区共建，通知下大家: a service is not planned here, so the words themselves go out."""
     words = _TELL_THEM_ALL.sub("", said.words)
+    if _TELL_NOBODY.search(said.words):
+        return None
     if words == said.words or not said.speaker.offices or said.event() or not names_a_service(said):
         return None
     day = said.glance(Tense.FUTURE)

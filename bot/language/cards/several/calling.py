@@ -39,8 +39,8 @@ _N, _ONE, _AND = "[1-4一二三四]", "[条个项场次件](?!月|星期|礼拜|
 _THAT_ONE = "(?:的?[那这]一?[个次条场项回份]?(?:会|问题|事)?|的?(?:里[头面]?|上(?![午课]))|的(?:事|活儿?)?)"
 _BY_PLACE = (
     f"第(?P<places>{_N}(?:(?:{_ONE})?{_AND}?第?{_N}){{0,2}}){_ONE}"
-    f"|(?:(?P<end>最?后|前|头)[面头边]?(?:[那这]?(?P<many>[一两二三23])|[那这])|(?P<middle>中间的?[那这]?一?)){_ONE}"
-    "|(?P<which>[前后](?=者)|^[上下](?=面的|面那))(?:者|面)"
+    f"|(?:(?P<end>最?后|前|头)[面头边]?(?:[那这]?(?P<many>[一两二三23])|[那这])|(?P<middle>中间的?[那这]?一?))(?:{_ONE}|(?<=中间的))"
+    "|(?P<which>[前后](?=者)|^[上下前后](?=面的|面那))(?:者|面)"
 )
 _BY_NUMBER = (
     f"(?<![0-9十月到成为至])(?:问题)?(?P<items>(?:[1-9一二三四]号?{_AND}){{0,2}}[1-9一二三四])号(?!之?前)"
@@ -60,12 +60,12 @@ _A_MEETING = phrase(
     f"(?:^{DAY}的?)?(?P<event>{EVENT}|大会(?![议堂场])|上课(?=[那这的]))(?:那天|{_THAT_ONE})?"
 )
 _BY_ITS_KIND = phrase(
-    f"(?:[那把就哦嗯]|[光只就][留要记])*(?:[那这](?:{NUMBER}|一)?[个条])?"
+    f"(?:[那把就哦嗯你]|[光只就]?[留记]|[光只]要)*(?:[那这](?:{NUMBER}|一)?[个条])?"
     f"(?P<noun>{ANY_NOUN}|谈(?=的))(?!一?下|大家|全|{NAME}|[他她我]){_THAT_ONE}?"
 )
 _BY_A_FACT = phrase(
-    f"(?P<before>(?:[那把就哦给]|[光只先][留要记]|这次|先|跟|只[下发]给?|就?是|除了|不是)*)"
-    f"(?:(?P<mark>{DAY}|{PERIOD}|{PART}|{TIME}|{NAME}|{BRANCH}|{ITEM}|{LENGTH})(?:他们)?|(?P<words>一般|较重|严重|{NUMBER}))"
+    f"(?P<before>(?:[那把就哦给留]|[光只先][留要记]|这次|先|跟|只[下发]给?|就?是|除了|不是)*)"
+    f"(?:(?P<mark>{DAY}|{PERIOD}|{PART}|{TIME}|{NAME}|{BRANCH}|{ITEM}|{LENGTH})(?:[他她]们)?|(?P<words>一般|较重|严重|{NUMBER}))"
     f"(?P<that>{_THAT_ONE})?"
 )
 _BY_ONE_CHARACTER = phrase(
@@ -73,6 +73,7 @@ _BY_ONE_CHARACTER = phrase(
 )
 _ANOTHER_NAME = {"大会": "branch_assembly", "上课": "party_lecture"}
 _WHO_WAS_AWAY = phrase("(?:请假|缺席|没来)的人?(?:是|还有|[改换])")
+_NO_REMINDER = phrase("(?:不用|不要|别)(?:提醒我?|[叫喊]我)了?")
 _THAT_AGAIN = phrase("的?那[个条场次]")
 _ANOTHER_NOUN = {"谈": "谈话"}
 _OF_ANY_CHANGE = phrase("一般|较重|严重|期限|[时日]间|日期|负责|责任|完成|提前|之前|程度|[改换]|月底|下周")
@@ -94,6 +95,8 @@ class CardRows:
 
     def called_in(self, clause: str) -> list[Calling]:
         """What is dictated may turn from one row to the next without a pause."""
+        if len(turns := self._turns(clause)) > 1:
+            return [one for part in turns for one in self.called_in(part)]
         placed = [(one, rows) for one in _IN_WORDS.finditer(clause) if (rows := self._in_words(one))]
         if placed:
             return list(_cut(clause, placed, str))
@@ -101,8 +104,6 @@ class CardRows:
         named = [(one, rows) for one in _A_MEETING.finditer(said.text) if (rows := self._meeting(one, said))]
         if named:
             return list(_cut(said.text, named, said.marks.plain))
-        if len(turns := self._turns(clause)) > 1:
-            return [one for part in turns for one in self.called_in(part)]
         if others := _OTHERS.match(clause):
             return [Calling(THE_OTHERS, clause[others.end() :])]
         return [self._by_kind(said) or self._by_fact(said) or self._by_matter(clause) or self._all(clause)]
@@ -149,6 +150,8 @@ class CardRows:
             held := self._one(lambda row: row.intent is Intent.LOG_MEETING)
         ):
             return Calling(held, said.words)
+        if _NO_REMINDER.fullmatch(said.words) and (reminder := _if_one(self.card.rows_called("提醒"))):
+            return Calling(reminder, "不要")
         found = _BY_ITS_KIND.match(said.text)
         rows = (
             _if_one(self.card.rows_called(_ANOTHER_NOUN.get(found["noun"], found["noun"]))) if found else None
@@ -172,7 +175,10 @@ class CardRows:
             Intent.PLAN_ITEM,
             Intent.LOG_TALK,
         )
-        if is_who_was_away and not said.text.startswith(("换", "改"), found.end()):
+        if is_who_was_away and not (
+            self.rows[min(rows)].intent is Intent.LOG_MEETING
+            and said.text.startswith(("换", "改"), found.end())
+        ):
             return None
         return Calling(rows, _without(said, found.end("before"), found.end()), is_outright=False)
 

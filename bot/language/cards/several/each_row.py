@@ -6,56 +6,43 @@ from typing import NamedTuple
 
 from bot.language.cards.drafting.values import Marked
 from bot.language.cards.several.calling import THE_OTHERS, Calling, CardRows, Rows
+from bot.language.cards.several.clauses import (
+    A_REASON,
+    ANOTHER_MATTER,
+    GOES,
+    IT_ALONE,
+    LEADS_IN,
+    STAYS,
+    SWAPPED,
+    clauses_of,
+)
 from bot.language.cards.several.on_a_row import ENTRIES, PROBLEMS, Facts, rows_of
 from bot.language.cards.several.wanted import as_on, is_worked_out, wanted_on
-from bot.language.cards.shown import ANY_NOUN, Shown
+from bot.language.cards.shown import Shown
 from bot.language.intents import Intent
-from bot.language.marking.marks import ANY_MARK, BRANCH, LENGTH, TIME
+from bot.language.marking.marks import ANY_MARK, BRANCH, LENGTH, NAME, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 LONGEST, MOST_CLAUSES = 120, 10
-_CLAUSE = phrase("(?:“[^”]*”|[^，。；！~ ])+")
-_WITHOUT_A_PAUSE = phrase(
-    f"(?<=[发记要]了)(?=(?:{ANY_NOUN}|支委会|党员大会|党课|主题党日)[那这])|然后|(?<=[^，不]{{2}})[哎嗯]?不[对行]|(?<=[^，])那就"
-    "|(?<=有个[庭会])|(?<=出差)(?=都)|(?<=了)(?=就不|光|只)|(?<=坐不下)|还有(?=跟)|(?<=[号日点半]吧)|(?<=了)(?=[给换])|(?<=[^，])(?=别的|其[他它余]|人都[没对行])|\\[[^]]{1,4}]"
-)
-_IN_PASSING = phrase(
-    "(?:抱歉|不好意思|不对|[改弄搞说写]?错了|等会?儿?|一?下|重说|我再想想|[哦嗯哎啊呃呀好行对的了吧])+"
-)
-_LEADS_IN = phrase("^(?:另外|不过|但是?|就是|我再想想啊?|那个?(?!天)|[把哦呃])+")
-_ONLY = phrase("(?:这次|先)*(?:[光只就]?保?留|就记|[光只](?:[要记排开]|[下发]给?|登记))(?:就[行好])?[了吧]*")
-_GOES = phrase(
-    "(?:[这那][条个次回]|[就先也还是]|请?把[他它]们?|口头提醒.|不好意思算|我这边)*"
-    "(?:(?:不[要用必]?|别)(?:另外|单独|再|往上|重复)*(?:[发记开上提写排报算]|(?<=别)重|叫我|登记?|安排|(?<=要|用))|[去拿划删撤](?:掉|去|下来)|删除?|撤销?|取消|算了|去了(?=吧)|放放)[了吧啊啦]*"
-)
-_ITS_MATTER = phrase("^.{1,8}?(?:的事|那[条个项事]|的)")
-_STAYS = phrase(
-    "除了|(?:[就也都]|时间|日[期子]|期限|程度|地点|人)*"
-    "(?:不[变动换]|(?:不用|别)[改动]|照[旧常发排]|无误|记上|保持不变|没[问错]题?|是?对(?:的|着呢)?|留着|保留|[发记]?就?行|就这样|[oO][kK])[了吧啊]*"
-)
-_SWAPPED = phrase("[弄搞整说写填记]反了|对调|调个个|互换|(?:俩|两个..).?[调换]一下|[调换]过来")
-_A_REASON = phrase(
-    "不是有|不是他们|有个?[庭会事]|审委会|太[早晚远近碎紧赶忙]|来[不得]及|[等赶用算]不[到上了]|忙|事儿?多|我.{0,4}去|出差|开庭|没空"
-    f"|不合适|不热|不下|卡着|还得|再说$|{_SWAPPED.pattern}|[补改]一下$"
-)
 _NOT_THAT = phrase("不是[^，]{1,5}")
 _MAY_CHANGE = phrase(
     "[改换加添“：]|补[充上一]|^就?[写说]|到齐|齐的|请假|没[来到]|缺|参加|主[题讲持]|议题|地点|[室厅]|一般|较重|严重|立行"
 )
 _OF_A_CARD = phrase(f"{BRANCH}|{LENGTH}|{TIME}|^(?:应该)?是{ANY_MARK.pattern}")
-_OF_PEOPLE = phrase("[我他她][也都没]?[去来]|去掉[他她]")
+_OF_PEOPLE = phrase(
+    f"[我他她][也都没]?[去来在]|去掉|(?:还有|漏了|不?是|只有|就){NAME}|{NAME}.{{0,4}}没有?[去来]"
+)
 _ALL_CAME = phrase("^人?[是都]?(?:齐的|到?齐了)$")
-_ANOTHER_MATTER = phrase("再[加记补]|[加还]有?一[条个]|通知|告诉|提醒(?![过我])|^再?催|转告|[吗么]$")
 _IN_OTHER_WORDS = phrase("把“?(?P<old>[^，。“”]{2,30}?)”?[改换][成为]")
 _BACK_TO = phrase("^(?:恢复|还原|改回)[为成到]?")
 _LIKE = phrase(
-    "[跟和与](?P<other>[^，跟和与]{2,8}?)(?:放在?|是|定在?)?(?P<how>一样|同一天|一天|一个(?:期限|时间|地方))"
+    "[跟和与](?P<other>[^，跟和与]{2,8}?)(?:放在?|是|定在?)?(?P<how>一样长?|同一天|一天|一个(?:期限|时间|地方))"
 )
 _IN_TURN = phrase(
-    "[^，。]{0,4}?(?:依次|分别|都[^，。]{1,8}，(?=[^，。]{2,6}[和、][^，。]{2,6}$))(?P<values>[^。]+?)(?:，(?:其[他余]不变|以这个为准))?。?|[^一]{0,16}一个(?P<two>[^，。]+，?另?一个[^，。]+)(?:[，。].*)?"
+    "[^，。]{0,4}?(?:依次|分别|都[^，。]{1,8}，(?=[^，。]{2,6}[和跟、][^，。]{2,6}$))(?P<values>[^。]+?)(?:，(?:其[他余]不变|以这个为准))?。?|[^一]{0,16}一个(?P<two>[^，。]+，?另?一个[^，。]+)(?:[，。].*)?"
 )
-_BETWEEN_VALUES = phrase("，?另?一个|[、和， ]")
+_BETWEEN_VALUES = phrase("，?另?一个|[、和跟， ]")
 
 
 class RowFate(Enum):
@@ -110,17 +97,16 @@ class _Telling:
         self._alone: Rows = frozenset()
 
     def hear(self, words: str) -> None:
-        clauses = _CLAUSE.findall(_WITHOUT_A_PAUSE.sub("，", words) if "“" not in words else words)
+        clauses = clauses_of(words)
         if len(clauses) > MOST_CLAUSES:
             raise _NotOfRowsError
         if self._each_in_turn(words):
             return
         for clause in clauses:
-            if not _IN_PASSING.fullmatch(clause):
-                self._hear(clause)
+            self._hear(clause)
         if (
             len(self._told) == 2
-            and _SWAPPED.search(words)
+            and SWAPPED.search(words)
             and not any(one.wanted or one.goes for one in self._told)
         ):
             one, other = self._card.rows
@@ -181,24 +167,20 @@ class _Telling:
 
     def _of(self, calling: Calling, clause: str) -> None:
         goes_on = calling.rows and clause.startswith("还有")  # else it may add somebody
-        words = _LEADS_IN.sub("", calling.words.removeprefix("还有") if goes_on else calling.words)
-        is_a_reason = _A_REASON.search(words if calling.is_outright else clause) is not None
+        words = LEADS_IN.sub("", calling.words.removeprefix("还有") if goes_on else calling.words)
+        is_a_reason = A_REASON.search(words if calling.is_outright else clause) is not None
         if calling.rows == self._all and not calling.is_outright:
-            if is_a_reason or _STAYS.fullmatch(words):
+            if is_a_reason or STAYS.fullmatch(words):
                 return
             self._in_hand = self._in_hand if len(self._rows_in_hand()) > 1 else self._all
         elif calling.rows:
             self._in_hand = calling.rows
             self._named |= calling.rows - THE_OTHERS
-        if not words or _STAYS.fullmatch(words):
+        if not words or STAYS.fullmatch(words):
             return
-        if self._in_hand and (_ONLY.fullmatch(words) or (words == "确认" and words != clause)):
+        if self._in_hand and (IT_ALONE.fullmatch(words) or (words == "确认" and words != clause)):
             self._alone |= self._rows_in_hand()
-        elif (
-            self._in_hand
-            and (_GOES.fullmatch(words) or _GOES.fullmatch(_ITS_MATTER.sub("", words)))
-            and (calling.rows or words != "算了")
-        ):
+        elif self._in_hand and GOES.fullmatch(words) and (calling.rows or words != "算了"):
             for at in self._rows_in_hand():
                 self._told[at].goes = True
         elif _NOT_THAT.fullmatch(clause):
@@ -209,7 +191,7 @@ class _Telling:
 
     def _change(self, words: str, calling: Calling) -> None:
         said, is_called = self._card.marked(words), bool(calling.rows) and calling.is_outright
-        may_change, is_another = _MAY_CHANGE.search(words), _ANOTHER_MATTER.search(words)
+        may_change, is_another = _MAY_CHANGE.search(words), ANOTHER_MATTER.search(words)
         if not self._in_hand and (
             may_change or is_another or said.known() or wanted_on(self._card.rows[0], said)
         ):
@@ -219,7 +201,7 @@ class _Telling:
             if row.facts and not is_called and is_another:
                 raise _NotOfRowsError
             is_told_freely = not row.facts or row.intent in (Intent.LOG_MEETING, Intent.NOTIFY)
-            is_told_freely |= row.intent in ENTRIES and (said.has(ANY_MARK) or said.has(_OF_PEOPLE))
+            is_told_freely |= row.intent in ENTRIES and said.has(_OF_PEOPLE)
             if wanted := wanted_on(row, said):
                 self._told[at].wanted |= wanted
             elif may_change or is_told_freely or said.has(_OF_A_CARD) or (is_called and said.has(ANY_MARK)):

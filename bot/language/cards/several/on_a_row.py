@@ -88,7 +88,9 @@ def _on_it(card: Shown, at: int, marked: Marked) -> OnARow:
     intent, slots, line = card.readings[at].intent, card.readings[at].slots, card.lines[at]
     reminds = slots.get("what") == "remind_me"
     if intent not in MEETINGS | PROBLEMS | ENTRIES and not reminds:
-        return OnARow(intent, item=str(slots.get("item", "")))
+        return OnARow(
+            intent, matter="党费收齐" * (intent is Intent.LOG_DUES), item=str(slots.get("item", ""))
+        )
     told, term = slots.get("date") or slots.get("due_on"), _ITS_TERM.search(line)
     day = date.fromisoformat(told) if told else marked(term[0]).glance(Tense.FUTURE) if term else None
     away = [*(one["name"] for one in slots.get("leave", ())), *slots.get("absent", ())]

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 
 from bot.language.cards.other_facts import A_PLACE
-from bot.language.cards.several.on_a_row import GRADES, PROBLEMS, Facts, OnARow, RowFact, in_full
+from bot.language.cards.several.on_a_row import ENTRIES, GRADES, PROBLEMS, Facts, OnARow, RowFact, in_full
 from bot.language.intents import Intent
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days
@@ -14,10 +14,11 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.findings import severity_of
 
+_PEOPLE = (RowFact.OWNER, RowFact.PERSON)
 LAST_DAY, MOST_UNREAD = 31, 10
 _SHIFT = (
-    "(?:(?P<sooner>提[前早]|减去?|往前[提挪推调]?|少给|缩短|说晚了)"
-    f"|往后[推延挪调]?|推[迟后]?|顺延|延[后长]?|多给(?:他们|[他她])?|放?宽限?|说早了)个?(?P<by>{LENGTH})"
+    "(?:(?P<sooner>提[前早]|还?要早|减去?|往前[提挪推调]?|少给|缩短|说晚了)"
+    f"|往后[推延挪调]?|再加|推[迟后]?|顺延|延[后长]?|多给(?:他们|[他她])?|放?宽限?|说早了)个?(?P<by>{LENGTH})"
 )
 _VALUE = phrase(
     f"{_SHIFT}|(?P<step>(?:往?上(?:提|调)|[提升]高?|(?P<down>往?下[降调]|降低?)))(?:一|{NUMBER})个?[档级]"
@@ -26,20 +27,22 @@ _VALUE = phrase(
 )
 _SAYS_NOTHING = phrase(
     "(?:时间|日期|日子|期限|人|地点|程度)都?不[变动换改]|同一时间|当天|别的就这样|[改换]个?(?:时间|地方)"
-    "|其实|实际上?|而且|只有|时长|更正|请|[学看读谈干去]的|(?<![又还再也])[学看读干]了|记|[上下]午(?=去|谈|的)|期限|时间|日期|日子|程度|地点|责任人|负责人?|应该?[是为]?|提前|推迟|顺延|放宽|宽限|还是|可以|我们|他们|咱们|完成|整改|之?前|问题"
+    "|其实|实际上?|而且|只有|时长|更正|请(?!假)|说是|[学看读谈干去来]的|请假的|(?<![又还再也])[学看读干]了|记|[上下]午(?=去|谈|的)|期限|时间|日期|日子|程度|地点|责任人|负责人?|应该?[是为]?|提前|推迟|顺延|放宽|宽限|还是|可以|我们|他们|咱们|完成|整改|之?前|问题"
     "|[改换挪推调放定提延限给归分交算按是成为到在至去用让由来也再就得要都那个把人开办行好了吧哈啊呢嗯呃哦→>-]"
 )
 _ITS_TOPIC = phrase(
     "(?:(?:内容|[学读看]的)(?:其实|应该?)?(?:[是为]|改[成为])|是(?=《))《?(?P<it>[一-鿿]{2,20})》?"
 )
-_INSTEAD = phrase("^(?:人|谈的|那天|其实|应该)*[是换改]")
+_MERE_MANNER = phrase("(?:[学看读谈写切下的]|[这那][条次场回]|日期|报告){0,4}")
+_NOT_SO = phrase(f"不是(?:{DAY}|{TIME}|{LENGTH}|{NAME})")
+_INSTEAD = phrase("^(?:人|谈的|请假的|来的|那天|其实|应该)*[是换改]")
 _WORDS_ANEW = phrase("[“”：]|[改写][成为](?!.{0,2}$)|补充|[加补]上|注明|写清")
 _FACT_CALLED = {
     RowFact.GRADE: phrase("程度|轻重|等级|档"),
     RowFact.PLACE: phrase("地[点方]|屋|会议室"),
     RowFact.HOUR: phrase("时间|钟点"),
     RowFact.DAY: phrase("日[期子]|期限|时间|同?一天"),
-    RowFact.LENGTH: phrase("时长|小时|学时"),
+    RowFact.LENGTH: phrase("时长|小时|学时|一样长"),
     RowFact.TOPIC: phrase("内容"),
     RowFact.OWNER: phrase("人|[他她]们?俩|名字"),
     RowFact.PERSON: phrase("人|[他她]们?俩|名字|请假"),
@@ -52,12 +55,16 @@ def wanted_on(row: OnARow, said: Said) -> Facts:
         return {RowFact.TOPIC: topic["it"]}
     wanted: Facts = {}
     said = said if row.item else as_days(said)
+    said = said.part(_NOT_SO.sub("", said.text))
     for found in _VALUE.finditer(said.text) if row.facts else ():
         if not (one := _value(found, said, row)):
             return {}
         wanted |= one
     unread = _SAYS_NOTHING.sub("", _VALUE.sub("", said.text))
-    unread = "" if unread in row.matter else unread
+    if unread in row.matter or (
+        row.intent in ENTRIES and _MERE_MANNER.fullmatch(unread.replace(row.matter, ""))
+    ):
+        unread = ""
     may_say_more = row.intent in PROBLEMS and len(unread) <= MOST_UNREAD and not ANY_MARK.search(unread)
     is_reworded = row.intent in PROBLEMS and _WORDS_ANEW.search(_VALUE.sub("", said.text)) and len(unread) > 3
     return wanted if not unread or (may_say_more and not is_reworded) else {}
@@ -136,5 +143,6 @@ def as_on(other: OnARow, row: OnARow, words: str) -> Facts:
     """The facts of the other row that the words name; if they name none, the one in which the two differ."""
     differ = [fact for fact, it in other.facts.items() if row.facts.get(fact, it) != it]
     named = [fact for fact in _FACT_CALLED if _FACT_CALLED[fact].search(words)]
+    named = [one for one in named if one not in _PEOPLE] or named  # 两个人的日子
     meant: Sequence[RowFact] = [one for one in differ if one in named] if named or differ[1:] else differ
     return {fact: other.facts[fact] for fact in meant}
