@@ -24,15 +24,7 @@ _ONLY_AT_MOST = phrase(f"^((?:{ITEM}|{DAY})(?:问题)?)，?(?:最多|只能)(延
 _WHEN_TO_REPORT = phrase(f"{DAY}(?:之?前)?(?=先?(?:[向跟给]我)?汇?报告?(?:一|{NUMBER})?[下次]?进[度展])")
 
 
-_NO_BUT_LESS = phrase(
-    f"({ITEM}|{DAY})(?:不行|不同意|不批)，(?=最多(?:给|延)(?:他们)?{_A_TERM}[吧。]*(?:$|[，。；]))"
-)
-"""8号不行，最多给到月底: that much is granted."""
-
-
 def with_one_term(said: Said) -> Said:
-    if Role.FULL_TIME_DEPUTY in said.speaker.roles and said.has(_NO_BUT_LESS):
-        said = said.part(_NO_BUT_LESS.sub(r"\1", said.text))
     if "延" not in said.text or "假" in said.words or said.event() or not _IS_OF_A_PROBLEM.search(said.words):
         return said
     text = _TO_AFTER_A_HOLIDAY.sub(lambda found: _first_working_day(said, found), said.text)
