@@ -1,4 +1,4 @@
-"""What is said of one matter on a card does to it what it would do to a card with nothing else on it [decision 219]."""
+"""What is said of one matter on a card does to it what it would do to a card with nothing else on it [decision 219, 241]."""
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress

@@ -33,7 +33,7 @@ LEADS_IN = 4
 """So few characters before a call belong to it."""
 Rows = frozenset[int]
 THE_OTHERS: Rows = frozenset({-1})
-"""Which they are is known when the whole message has been read."""
+"""Those that the message has not called so far."""
 
 _N, _ONE, _AND = "[1-4一二三四]", "[条个项场次件](?!月|星期|礼拜|小组|支部|期限|时间)", "[、和跟与]"
 _THAT_ONE = "(?:的?[那这]一?[个次条场项回份]?(?:会|问题|事)?|的?(?:里[头面]?|上(?![午课]))|的(?:事|活儿?)?)"

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Sequence
-from datetime import date, datetime, timedelta
+from datetime import datetime, timedelta
 
 from bot.language.cards.other_facts import A_PLACE
 from bot.language.cards.several.on_a_row import ENTRIES, GRADES, PROBLEMS, Facts, OnARow, RowFact, in_full
@@ -33,7 +33,7 @@ _SAYS_NOTHING = phrase(
 _ITS_TOPIC = phrase(
     "(?:(?:内容|[学读看]的)(?:其实|应该?)?(?:[是为]|改[成为])|是(?=《))《?(?P<it>[一-鿿]{2,20})》?"
 )
-_MERE_MANNER = phrase("(?:[学看读谈写切下的]|[这那][条次场回]|日期|报告){0,4}")
+_MERE_MANNER = phrase("(?:[学看读谈写切下的]|[这那][条次场回]|日期){0,4}")
 _NOT_SO = phrase(f"不是(?:{DAY}|{TIME}|{LENGTH}|{NAME})")
 _INSTEAD = phrase("^(?:人|谈的|请假的|来的|那天|其实|应该)*[是换改]")
 _WORDS_ANEW = phrase("[“”：]|[改写][成为](?!.{0,2}$)|补充|[加补]上|注明|写清")
@@ -61,9 +61,8 @@ def wanted_on(row: OnARow, said: Said) -> Facts:
             return {}
         wanted |= one
     unread = _SAYS_NOTHING.sub("", _VALUE.sub("", said.text))
-    if unread in row.matter or (
-        row.intent in ENTRIES and _MERE_MANNER.fullmatch(unread.replace(row.matter, ""))
-    ):
+    beside_its_matter = "".join(one for one in unread if one not in row.matter)
+    if unread in row.matter or (row.intent in ENTRIES and _MERE_MANNER.fullmatch(beside_its_matter)):
         unread = ""
     may_say_more = row.intent in PROBLEMS and len(unread) <= MOST_UNREAD and not ANY_MARK.search(unread)
     is_reworded = row.intent in PROBLEMS and _WORDS_ANEW.search(_VALUE.sub("", said.text)) and len(unread) > 3
@@ -117,11 +116,12 @@ def _shifted(row: OnARow, said: Said, sign: int) -> Facts:
     if length is not None and (length.days or length.workdays) and row.day is not None:
         return {RowFact.DAY: in_full(length.moved(row.day, sign, said.calendar))}
     if length is not None and length.minutes and RowFact.LENGTH in row.facts:
-        return {RowFact.LENGTH: str(int(row.facts[RowFact.LENGTH]) + length.minutes * sign)}
+        lasted = int(row.facts[RowFact.LENGTH]) + length.minutes * sign
+        return {RowFact.LENGTH: str(lasted)} if lasted > 0 else {}
     if length is None or not length.minutes or hour is None or not row.has_an_hour_to_come:
         return {}
     hours, minutes = map(int, hour.split(":"))
-    then = datetime.combine(row.day or date.max, said.at.timetz()).replace(hour=hours, minute=minutes)
+    then = datetime.combine(said.today, said.at.timetz()).replace(hour=hours, minute=minutes)
     return {RowFact.HOUR: f"{then + timedelta(minutes=length.minutes * sign):%H:%M}"}
 
 
