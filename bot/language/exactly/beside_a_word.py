@@ -30,7 +30,7 @@ _IS_APART = phrase("[。；][^，。]*$|(?:另外|顺便|对了|然后)[^，。]
 _ONLY_GRUMBLES = phrase("(?:多少|几)[遍回]|^(?:不管|无论|甭管)|[怎咋]么?还")
 _ANOTHER_VERDICT = phrase("[，。； ][^，。； ]{2,7}(?:通过|批准|同意|[准批]了|不批|驳回|退回)")
 _HE = phrase("[他她](?![们俩])")
-_ONLY_LEADS_ON = phrase(f"(?:[{PAUSES}]+|另外|然后|顺便|对了|还有|不过|[再先])*$")
+_ONLY_LEADS_ON = phrase(f"(?:[{PAUSES}]|另外|然后|顺便|对了|还有|不过|[再先])*$")
 _WAS_PUT_DOWN = phrase(f"(?:[记录登](?:上|一下)|登记)[{PAUSES}]*$")
 _OF_HIS_LEAVE = phrase(f"假|批|[来去]不了|不[来去]了|参加|{away.REASON}")
 
