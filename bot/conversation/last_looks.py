@@ -18,7 +18,7 @@ from bot.conversation import (
 )
 from bot.conversation.hearing import Heard
 from bot.conversation.router import Message
-from bot.conversation.word_and_matter import AnswersAlone
+from bot.conversation.word_and_matter import SaysAlone
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -27,7 +27,7 @@ def answered(
     message: Message,
     heard: Heard,
     usual: Callable[[], Reply],
-    alone: AnswersAlone,
+    alone: SaysAlone,
     work: Work,
     *,
     may_write: bool,

@@ -26,14 +26,14 @@ from bot.store.work import Work
 MOST_WAYS, ITS_END = 4, 4
 
 
-class AnswersAlone(Protocol):
+class SaysAlone(Protocol):
     """Answers some words as if they were all that he has said. Where it `is_pieced`, nothing is written without a card."""
 
     def __call__(self, words: str, *, is_pieced: bool = True) -> Reply: ...
 
 
 def answered(
-    message: Message, usual: Callable[[], Reply], says: AnswersAlone, work: Work, *, may_write: bool
+    message: Message, usual: Callable[[], Reply], says: SaysAlone, work: Work, *, may_write: bool
 ) -> Reply:
     """Nothing is written at once that the usual answer would not write.
 
@@ -55,7 +55,7 @@ def answered(
 
 
 def _as_two(
-    message: Message, way: BesideAWord, usual: Callable[[], Reply], says: AnswersAlone, work: Work
+    message: Message, way: BesideAWord, usual: Callable[[], Reply], says: SaysAlone, work: Work
 ) -> "_Both | None":
     """None unless its matter gets a card by itself, or is plainly a question."""
     with work.savepoint(keep=False):
@@ -96,7 +96,7 @@ class _Both:
     whom: Person
     alone: Tried
     usual: Callable[[], Reply]
-    says: AnswersAlone
+    says: SaysAlone
     work: Work
     receipt: str = ""
 
