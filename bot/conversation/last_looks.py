@@ -16,9 +16,9 @@ from bot.conversation import (
     word_and_matter,
     word_to_one,
 )
+from bot.conversation.asked_along import AnswersAlone
 from bot.conversation.hearing import Heard
 from bot.conversation.router import Message
-from bot.conversation.word_and_matter import SaysAlone
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -27,7 +27,7 @@ def answered(
     message: Message,
     heard: Heard,
     usual: Callable[[], Reply],
-    alone: SaysAlone,
+    alone: AnswersAlone,
     work: Work,
     *,
     may_write: bool,
@@ -37,15 +37,15 @@ def answered(
     Raises:
         MustWrite: there is something to try, and only the writer can undo it.
     """
-    typed = heard.incoming.text
+    typed, shown = heard.incoming.text, partial(alone, is_pieced=True)
     usual = partial(all_he_tells.on_its_card, message, heard.typed, usual, work, may_write=may_write)
     if _is_as_he_has_typed_it(message):
         usual = partial(word_to_one.on_its_card, message, typed, usual, work, may_write=may_write)
         usual = partial(deed_first.on_its_card, message, usual, work, may_write=may_write)
-        usual = partial(agenda_told.on_its_card, message, typed, usual, alone, work, may_write=may_write)
+        usual = partial(agenda_told.on_its_card, message, typed, usual, shown, work, may_write=may_write)
         usual = partial(word_and_matter.answered, message, usual, alone, work, may_write=may_write)
         usual = partial(agenda_added.on_its_card, message, typed, usual, work, may_write=may_write)
-    return told_beside_it.rather_than(usual(), message, alone, work, may_write=may_write)
+    return told_beside_it.rather_than(usual(), message, shown, work, may_write=may_write)
 
 
 def _is_as_he_has_typed_it(message: Message) -> bool:

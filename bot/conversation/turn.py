@@ -149,7 +149,7 @@ class Dialogue:
             found = each and each.answered(may_write=may_write)
             return found or self._as_one(heard, work, may_write=may_write, is_pieced=is_pieced)
 
-        def alone(words: str, *, is_pieced: bool = True) -> Reply:
+        def alone(words: str, *, is_pieced: bool = False) -> Reply:
             part = self._listener.hear(replace(heard.incoming, text=words), heard.roster)
             return self._alone(part, work) if is_pieced else self._as_one(part, work, may_write=True)
 

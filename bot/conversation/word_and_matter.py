@@ -4,10 +4,10 @@ from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
-from typing import Protocol
 
 from bot.chat import Reply
 from bot.conversation import waiting
+from bot.conversation.asked_along import AnswersAlone
 from bot.conversation.handling import Unwanted, shown_again, together
 from bot.conversation.hearing import MustWrite
 from bot.conversation.joining import joined
@@ -26,14 +26,8 @@ from bot.store.work import Work
 MOST_WAYS, ITS_END = 4, 4
 
 
-class SaysAlone(Protocol):
-    """Answers some words as if they were all that he has said. Where it `is_pieced`, nothing is written without a card."""
-
-    def __call__(self, words: str, *, is_pieced: bool = True) -> Reply: ...
-
-
 def answered(
-    message: Message, usual: Callable[[], Reply], says: SaysAlone, work: Work, *, may_write: bool
+    message: Message, usual: Callable[[], Reply], says: AnswersAlone, work: Work, *, may_write: bool
 ) -> Reply:
     """Nothing is written at once that the usual answer would not write.
 
@@ -55,11 +49,11 @@ def answered(
 
 
 def _as_two(
-    message: Message, way: BesideAWord, usual: Callable[[], Reply], says: SaysAlone, work: Work
+    message: Message, way: BesideAWord, usual: Callable[[], Reply], says: AnswersAlone, work: Work
 ) -> "_Both | None":
     """None unless its matter gets a card by itself, or is plainly a question."""
     with work.savepoint(keep=False):
-        alone = tried(message, partial(says, way.matter), work)
+        alone = tried(message, partial(says, way.matter, is_pieced=True), work)
     if alone.wrote or alone.is_poor:
         return None
     is_a_deed = how_it_went.is_only_a_card(alone.reply.text) and way.may_be(alone.waits)
@@ -96,7 +90,7 @@ class _Both:
     whom: Person
     alone: Tried
     usual: Callable[[], Reply]
-    says: SaysAlone
+    says: AnswersAlone
     work: Work
     receipt: str = ""
 
@@ -114,7 +108,7 @@ class _Both:
         word = self._word()
         if self.alone.waits and not self.receipt:
             return shown_again(self.message, [*self.alone.waits, word], self.work)
-        first = self._at_once() if self.receipt else self.says(self.way.matter)
+        first = self._at_once() if self.receipt else self.says(self.way.matter, is_pieced=True)
         return joined([first, together(self.message, [word], self.work)])
 
     def _at_once(self) -> Reply:

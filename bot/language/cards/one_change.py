@@ -320,7 +320,7 @@ _TO_A_POST = phrase(
     f"{_WELL}(?:改?发给(?:各支部的?)?(?:..委员|党务干部)|(?:..委员|党务干部)也(?:通知|发)(?:一下)?){_END}"
 )
 _SPARED = phrase(
-    f"{_WELL}[^，。]{{1,12}}?就?(?:不用|不要|别)(?:给[他她])?(?:发|通知)(?:了，?(?:人家|[他她])[^，。]{{2,8}})?{_END}"
+    f"{_WELL}(?P<who>[^，。]{{1,12}}?)就?(?:不用|不要|别)(?:给[他她])?(?:发|通知)(?:了，?(?:人家|[他她])[^，。]{{2,8}})?{_END}"
 )
 
 
@@ -347,8 +347,10 @@ def _to_whom(said: Said, card: Reading) -> Values:
         and (post := post_named(said))
     ):
         return {POST: post.value, BOTH: "也" in said.words}
-    spared = [*(one.name for one in said.known()), *filter(None, [said.branch_name(default=False)])]
-    return {"but": [*card.slots.get("but", ()), *spared]} if spared and _SPARED.fullmatch(said.text) else {}
+    found = _SPARED.fullmatch(said.text)
+    who = said.part(found["who"] if found else "")  # not who is named in the reason
+    spared = [*(one.name for one in who.known()), *filter(None, [who.branch_name(default=False)])]
+    return {"but": [*card.slots.get("but", ()), *spared]} if spared else {}
 
 
 _AT = phrase(f"{_WELL}(?:改[成为到]?|换[成到]?)?(?P<when>(?:{DAY}|{PART}|{TIME})+)(?:之?前)?{_END}")

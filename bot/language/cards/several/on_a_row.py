@@ -4,13 +4,13 @@ from dataclasses import dataclass, field
 from datetime import date
 from enum import Enum, auto
 
+from bot.domain.rectification import SEVERITY_NAMES, Severity
 from bot.language.cards.drafting.values import Marked
 from bot.language.cards.shown import Shown
 from bot.language.intents import Intent
 from bot.language.marking.days import Tense
 from bot.language.phrase import phrase
 
-GRADES = {"minor": "一般", "serious": "较重", "grave": "严重"}
 MEETINGS = frozenset({Intent.PLAN_MEETING, Intent.LOG_MEETING})
 ENTRIES = frozenset({Intent.LOG_STUDY, Intent.LOG_TALK, Intent.LOG_ACTIVITY})
 PROBLEMS = frozenset({Intent.ADD_FINDING, Intent.PLAN_ITEM})
@@ -99,7 +99,8 @@ def _on_it(card: Shown, at: int, marked: Marked) -> OnARow:
         RowFact.DAY: day and in_full(day),
         RowFact.HOUR: slots.get("time"),
         RowFact.PLACE: slots.get("place"),
-        RowFact.GRADE: intent is Intent.ADD_FINDING and GRADES[slots.get("severity", "minor")],
+        RowFact.GRADE: intent is Intent.ADD_FINDING
+        and SEVERITY_NAMES[Severity(slots.get("severity", Severity.MINOR))],
         RowFact.OWNER: intent is Intent.PLAN_ITEM and slots.get("name"),
         RowFact.LENGTH: intent in ENTRIES and slots.get("minutes"),
         RowFact.TOPIC: intent is Intent.LOG_STUDY and slots.get("topic"),

@@ -4,8 +4,9 @@ import re
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
+from bot.domain.rectification import SEVERITY_NAMES, Severity
 from bot.language.cards.other_facts import A_PLACE
-from bot.language.cards.several.on_a_row import ENTRIES, GRADES, PROBLEMS, Facts, OnARow, RowFact, in_full
+from bot.language.cards.several.on_a_row import ENTRIES, PROBLEMS, Facts, OnARow, RowFact, in_full
 from bot.language.intents import Intent
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days
@@ -126,9 +127,9 @@ def _shifted(row: OnARow, said: Said, sign: int) -> Facts:
 
 
 def _graded(row: OnARow, found: re.Match[str]) -> Facts:
-    grades = list(GRADES.values())
+    grades = list(SEVERITY_NAMES.values())
     at = grades.index(row.facts[RowFact.GRADE]) + (-1 if found["down"] else 1)
-    named = found["grade"] and GRADES[severity_of(found["grade"]) or "minor"]
+    named = found["grade"] and SEVERITY_NAMES[Severity(severity_of(found["grade"]) or Severity.MINOR)]
     return {RowFact.GRADE: named or grades[min(max(at, 0), len(grades) - 1)]}
 
 
