@@ -1,7 +1,10 @@
 """An order to do what the card shows is heard as the word that the card asks for [decision 218]."""
 
+from functools import partial
+
 from bot.conversation import waiting
 from bot.conversation.hearing import Heard, Listener
+from bot.language.cards import outright_yes
 from bot.language.cards.go_ahead import MAY_BE_AN_ORDER, go_ahead
 from bot.language.cards.shown import Shown
 from bot.language.context.how_it_went import rows_of_a_card
@@ -19,15 +22,22 @@ def in_a_word(heard: Heard, listener: Listener, work: Work) -> str:
     """With what he says behind it, where that is another matter; empty where he gives no such order."""
     incoming, by = heard.incoming, heard.speaker
     is_typed = not (incoming.tap or incoming.quoted or incoming.attachment or incoming.address.chat)
-    if by is None or not is_typed or heard.text == YES or not MAY_BE_AN_ORDER.search(heard.text):
+    may_be_one = MAY_BE_AN_ORDER.search(heard.text) or outright_yes.MAY_BE_ONE.search(heard.text)
+    if by is None or not is_typed or heard.text == YES or not may_be_one:
         return ""
     card = work.pending.get(str(incoming.address))
     shown = as_shown(card, work) if card is not None and card.expires_at > incoming.at else None
+    if card is None or shown is None:
+        return ""
     reader = listener.reader(heard.roster)
-    order = go_ahead(reader.marked(heard.text, by, incoming.at), shown) if shown is not None else None
+    said, by_itself = reader.marked(heard.text, by, incoming.at), partial(reader.closely, speaker=by, at=incoming.at)
+    is_before_him = shown.is_in_sight and incoming.at - card.asked_at <= waiting.JUST
+    if is_before_him and outright_yes.is_one(said, waiting.waits(card), by_itself):
+        return YES
+    order = go_ahead(said, shown)
     if order is None or not order.rest:
         return YES if order is not None else ""
-    rest = reader.closely(order.rest, by, incoming.at)
+    rest = by_itself(order.rest)
     is_another = rest.sure is Sure.QUITE and rest.readings[0].intent not in (Intent.OTHER, Intent.AMEND)
     return f"{YES}，{order.rest}" if is_another or mood.asks(order.rest) else ""
 

@@ -30,7 +30,7 @@ _NAMED = phrase(
 )
 _HOW_MANY = phrase(f"[这那]?(?P<many>{NUMBER})[个条]")
 _WHEN_SHOWN = phrase(f"{PART}(?=那)")
-MAY_BE_AN_ORDER = phrase("确[认定]|[登记存交报定发转签设恩捎]|下(?:达|吧|$)|彳亍|哈哈|对对")
+MAY_BE_AN_ORDER = phrase("确[认定]|[登记存交报定发转签设恩捎删]|下(?:达|吧|$)|彳亍|哈哈|对对")
 
 
 class GoAhead(NamedTuple):

@@ -35,6 +35,7 @@ _CALLED = {
     Intent.ADD_FINDING: Called("下[达发]?|发", "问题|单子"),
     Intent.VERIFY_ITEM: Called("确认", "验收|销号"),
     Intent.APPROVE: Called("确认", "批?假|延期"),
+    Intent.REVOKE: Called("删[掉除]?", "(?!)"),
     Intent.NOTIFY: Called("发送?|转告?|捎", "通知|提醒|消息|催办|转告|话"),
 }
 _A_REMINDER, _A_RESULT = Called("[定设]", "提醒|闹钟"), Called("签发?", "检查结果")
