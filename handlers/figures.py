@@ -18,6 +18,7 @@ from bot.domain.figures import Across, End, Quantity, from_its_end
 from bot.domain.measures.outcome import rounded
 from bot.domain.refusal import NotAllowed
 from bot.language.figures.question import FIGURES, rises
+from bot.language.figures.sheet import AS_A_SHEET
 from bot.language.figures.words import UNKNOWN
 from bot.language.intents import Intent, Slots
 from bot.store.work import Work
@@ -92,9 +93,14 @@ def compared(message: Message, work: Work) -> Reply:
         stars = ranking.side_by_side(work, message.house, by, counting.first.year, today)
         if isinstance(stars, ranking.Awarded):
             return ranking.answer(stars, None)
-    table, earlier = FigureTable(counting, slots, today), period_of(message, "against")
-    lines = table.against(replace(counting, first=earlier[0], last=earlier[1])) if earlier else table.lines()
-    return Reply("\n".join(filter(None, [*lead, *lines])))
+    table, days = FigureTable(counting, slots, today), period_of(message, "against")
+    earlier = replace(counting, first=days[0], last=days[1]) if days else None
+    if AS_A_SHEET in slots:
+        if not permissions.may_export(by, by.branch, today) and not may_compare(by, counting.figure):
+            raise NotAllowed("支部书记、副书记或机关党委")
+        if sheet := table.as_a_sheet(earlier):
+            return sheet
+    return Reply("\n".join(filter(None, [*lead, *(table.against(earlier) if earlier else table.lines())])))
 
 
 def _as_asked(message: Message, work: Work) -> Counting:
@@ -199,6 +205,17 @@ class FigureTable:
         )
         picked = from_its_end(such, end, self.wanted.get("many", 1) if self._ends else None)
         return [*self._so_many(head, picked, told), foot]
+
+    def as_a_sheet(self, earlier: Counting | None) -> Reply | None:
+        """Every row, in the order of the roster or of time; None where nothing is on record."""
+        from bot.documents import figure_sheet  # brings xlsxwriter along, which a start can do without
+
+        of, times = self.of, [*([earlier] if earlier and earlier.was_kept else []), self.of]
+        whose = self._whose or "各支部"
+        head = f"{whose}{self._when(of)}{self._name}"
+        figure = figure_sheet.Headed(whose, self._name, self._unit, self._basis, self._as_shown)
+        made = figure_sheet.make(figure, times)
+        return made and Reply(f"{head}统计表，请查收文件。\n{self._basis}", document=made)
 
     def _so_many(self, head: str, labels: Sequence[str], told: Mapping[str, str]) -> list[str]:
         if not labels:

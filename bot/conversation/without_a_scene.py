@@ -7,8 +7,8 @@ from bot.conversation import last_question, waiting
 from bot.conversation.handling import together
 from bot.conversation.hearing import Sense
 from bot.conversation.router import Message
-from bot.language.figures import question
-from bot.language.intents import Reading, Understanding
+from bot.language.figures import question, sheet
+from bot.language.intents import Intent, Reading, Understanding
 from bot.language.rulebook.question import OF_THE_RULEBOOK
 from bot.store.work import Work
 
@@ -30,7 +30,13 @@ def _going_on(message: Message, work: Work) -> Reading | None:
     waits = waiting.current(message, work)
     if last is None or (waits and (waits.asked_at >= last.asked_at or question.may_be_a_value(said))):
         return None
-    before = last.readings[0]["slots"]
-    if before.get("what") != question.FIGURES:
-        before = question.subject_of(message.reader.marked(last.question, message.sender, message.at))
+    before, asked = (
+        last.readings[0]["slots"],
+        message.reader.marked(last.question, message.sender, message.at),
+    )
+    is_of_figures = before.get("what") == question.FIGURES
+    if sheet.wants_one(said):
+        of_all = message.sender.roles and last.readings[0]["intent"] != Intent.EXPORT
+        return sheet.going_on(said, before if is_of_figures else sheet.subject_of(asked) if of_all else {})
+    before = before if is_of_figures else question.subject_of(asked)
     return question.going_on(said, before) if before else None

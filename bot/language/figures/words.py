@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 
 from bot.domain.figures import Across, End, Quantity
 from bot.language.marking.branches import ALL
@@ -122,22 +122,34 @@ def words_of(said: Said) -> Words:
     """Nothing where too much is not known."""
     if said.first(NAME) is not None:
         return {}
+    found = defaultdict[str, list[str]](list)
+    for kind, word in _one_by_one(said):
+        found[kind].append(word)
+        if kind == UNKNOWN and (_MAY_MATTER.match(word) or len(found[UNKNOWN]) > MOST_UNKNOWN):
+            return {}
+    return dict(found)
 
+
+def among_other_words(said: Said) -> Words:
+    """However many of them are not known."""
+    found = defaultdict[str, list[str]](list)
+    for kind, word in _one_by_one(said):
+        found[kind].append(word)
+    return dict(found)
+
+
+def _one_by_one(said: Said) -> Iterator[tuple[str, str]]:
     def unmarked(mark: re.Match[str]) -> str:
         stays = kind_of(mark[0]) in _STAY_MARKS and said.marks.value(mark[0]) != ALL
         return mark[0] if stays else said.marks.plain(mark[0])
 
     text, at = _WHAT_FOR.sub("", ANY_MARK.sub(unmarked, said.text)), 0
-    found = defaultdict[str, list[str]](list)
     while at < len(text):
         word = _A_WORD.match(text, at)
         if word is None or word.lastindex is None:
-            found[UNKNOWN].append(text[at])
-            if _MAY_MATTER.match(text, at) or len(found[UNKNOWN]) > MOST_UNKNOWN:
-                return {}
+            yield UNKNOWN, text[at]
             at += 1
             continue
         if kind := _NAMES[word.lastindex - 1]:
-            found[kind].append(word[0])
+            yield kind, word[0]
         at = word.end()
-    return dict(found)
