@@ -6,6 +6,7 @@ At the head of a question for a record, words that could be anything elsewhere a
 from bot.domain.people import Branch, Person, Roster
 from bot.language.marking.colleagues import pet_names, split_name
 from bot.language.marking.mood import asks
+from bot.language.marking.numbers import CHINESE, small
 from bot.language.phrase import phrase
 
 LONGEST = 24
@@ -17,11 +18,16 @@ _OF_A_DEPARTMENT = phrase(
     f"(?P<who>[^我，。 ]{{1,5}}?[庭局室队处科办])(?={_WHEN}(?:有(?:什么|啥)安排|(?:副?书记|..委员|支委都?)[是有]谁|有(?:多少|几[个名])党员|[差缺]哪些会|[出到][勤会]率|谁请假))"
 )
 _HIS_BRANCH = phrase("(?P<who>[^，。 ]{2,4}?)(?:[他她]们|那个|所在的?)党?支部")
+_SO_MANY_BRANCHES = phrase(
+    f"(?:全院|全部|所有|[我咱]们|这)*(?<![0-9{CHINESE}有前后第])(?P<many>[0-9]{{1,3}}|[{CHINESE}]{{1,3}})个党?支部(?![中里]|都?[没未]|的?平均)"
+)
+_IS_FOR_OTHERS = phrase("通知|转告|告诉(?!我)|提醒|催|[：:]")
 _TO_DO = phrase("还?有(?:什么|啥|哪些)待办")
 
 
 def with_its_subject(text: str, speaker: Person, roster: Roster) -> str:
     """As it was, where those words fit nobody, or several."""
+    text = _of_all_branches(text, roster) if speaker.roles else text
     if len(text) > LONGEST or "，" in text:
         return text
     if (found := _HIS_BRANCH.match(text)) and len(people := roster.named(found["who"])) == 1:
@@ -31,6 +37,14 @@ def with_its_subject(text: str, speaker: Person, roster: Roster) -> str:
     found = _OF_A_DEPARTMENT.match(text)
     theirs = [one.name for one in roster.branches if found["who"] in _its_names(one)] if found else []
     return theirs[0] + text[found.end() :] if found and len(theirs) == 1 else text
+
+
+def _of_all_branches(text: str, roster: Roster) -> str:
+    """24个支部的得分, where there are so many. Words for others stay as they are."""
+    found = _SO_MANY_BRANCHES.search(text) if "个" in text else None
+    if found is None or small(found["many"]) != len(roster.branches) or _IS_FOR_OTHERS.search(text):
+        return text
+    return f"{text[: found.start()]}各支部{text[found.end() :]}"
 
 
 def _its_names(branch: Branch) -> set[str]:
