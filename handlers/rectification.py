@@ -13,6 +13,7 @@ from bot.domain import permissions
 from bot.domain.case import Action, Case, Stage
 from bot.domain.people import Person
 from bot.domain.refusal import NotFound
+from bot.language.context.progress import PROGRESS
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
 from bot.language.marking.deed_cues import DeedCue
@@ -114,6 +115,35 @@ def _responsible(message: Message, case: Case) -> Person | None:
     if person is None or person.branch != case.item.branch:
         raise NotFound(f"本支部的{name}同志")
     return person
+
+
+@routes.on(
+    Intent.PLAN_ITEM,
+    title="记整改进展",
+    about=PROGRESS,
+    audience=Audience.BRANCH,
+    in_group=which_problem.IN_PRIVATE,
+)
+def note_progress(message: Message, work: Work) -> Reply | Proposal | Question:
+    meant = which_problem.meant(message, work, which_problem.ours(message), "正在整改的问题")
+    if isinstance(meant, Question):
+        return meant
+    case, note = meant.case, str(message.slots.get("note", ""))
+    if not note:
+        return Question(f"{problems.label(case.item)}进展到哪一步了？请直接说。", fills="note")
+    with work.savepoint(keep=message.confirmed):  # what will be refused gets no card
+        rectification.note_progress(work, message.house, message.sender, case, note, message.at)
+    if not message.confirmed:
+        facts = (("问题", problems.label(case.item)), ("进展", note))
+        return which_problem.propose(message, case, "整改进展", facts, "只记进展，不提交验收。")
+    due, number = (
+        wording.day_of_week(problems.due(message.house, case)),
+        wording.item_number(case.item.number),
+    )
+    return Reply(
+        f"已记下{problems.label(case.item)}的进展。期限仍为{due}，改好后请说“{number}整改完成了”。",
+        done="已登记",
+    )
 
 
 @routes.on(

@@ -158,7 +158,7 @@ def _told_of_it(roster: Roster, case: Case, today: date) -> Sequence[Person]:
         return roster.holders(Role.FULL_TIME_DEPUTY, today)
     if last.action is Action.OBJECT:
         return reviewers(roster, today)
-    if last.action is Action.PLAN:
+    if last.action in (Action.PLAN, Action.PROGRESS):
         return on_roster(roster, last.responsible)
     return keepers(roster, case.item.branch, today)
 
@@ -249,6 +249,7 @@ STEP_NAMES: dict[Action, str] = {
     Action.ISSUE: "下达",
     Action.ACKNOWLEDGE: "签收",
     Action.PLAN: "安排整改",
+    Action.PROGRESS: "整改进展",
     Action.REPORT: "反映整改情况",
     Action.SUBMIT: "提交整改",
     Action.RETURN: "退回",

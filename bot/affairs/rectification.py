@@ -67,6 +67,16 @@ def _release(work: Work, by: Person, before: Case, now: Person) -> None:
             work.promises.add(key, work.people.reach(person), Reply(told), urgent=True)
 
 
+def note_progress(work: Work, house: House, by: Person, case: Case, note: str, at: datetime) -> Case:
+    """How far the work has come.
+
+    Raises:
+        NotAllowed, WrongStage
+    """
+    permissions.require_evidence(by, case.item.branch, case.responsible, at.date())
+    return problems.step(work, house, case, Action.PROGRESS, Instruction(by, at, note))
+
+
 def hand_in(work: Work, house: House, by: Person, case: Case, note: str, at: datetime) -> Case:
     """The work is done, with what was sent as evidence just before.
 

@@ -12,6 +12,7 @@ from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, tried
 from bot.language.context.asked_along import Halves
+from bot.language.context.progress import PROGRESS
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.weighed import earnest
 from bot.store.work import Work
@@ -62,4 +63,4 @@ def _on_trial(message: Message, answer: Callable[[], Reply], work: Work) -> Trie
 
 
 def _is_weighed(deed: Reading) -> bool:
-    return deed.intent in _ARE_WEIGHED and REPLACES not in deed.slots
+    return deed.intent in _ARE_WEIGHED and REPLACES not in deed.slots and deed.slots.get("what") != PROGRESS

@@ -20,7 +20,9 @@ from bot.language.slots.cannot_be import not_there_throughout
 from bot.language.understand import Reader
 from bot.store.work import Work
 
-_TEXTS = frozenset({"主题", "要点", "决议", "内容", "整改情况", "要补", "措施", "情况", "理由", "地点"})
+_TEXTS = frozenset(
+    {"主题", "要点", "决议", "内容", "整改情况", "要补", "措施", "进展", "情况", "理由", "地点"}
+)
 """Facts in people's own words, which may begin with a day."""
 
 

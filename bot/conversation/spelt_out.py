@@ -8,7 +8,7 @@ from bot.conversation import unanswered, yes_by_name
 from bot.conversation.by_themselves import noted
 from bot.conversation.days_held import days_held
 from bot.conversation.hearing import Heard, Listener, Sense
-from bot.conversation.in_its_frame import as_its_measures
+from bot.conversation.in_its_frame import as_its_measures, as_its_progress
 from bot.conversation.last_exchange import FRESH
 from bot.conversation.not_of_it import is_a_guess
 from bot.conversation.the_deed_alone import the_deed_alone
@@ -81,6 +81,7 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
         _of_his_exemption,
         the_deed_alone,
         as_its_measures,
+        as_its_progress,
     ):
         heard = way(heard, listener, work)
     return heard

@@ -30,7 +30,10 @@ def in_a_word(heard: Heard, listener: Listener, work: Work) -> str:
     if card is None or shown is None:
         return ""
     reader = listener.reader(heard.roster)
-    said, by_itself = reader.marked(heard.text, by, incoming.at), partial(reader.closely, speaker=by, at=incoming.at)
+    said, by_itself = (
+        reader.marked(heard.text, by, incoming.at),
+        partial(reader.closely, speaker=by, at=incoming.at),
+    )
     is_before_him = shown.is_in_sight and incoming.at - card.asked_at <= waiting.JUST
     if is_before_him and outright_yes.is_one(said, waiting.waits(card), by_itself):
         return YES

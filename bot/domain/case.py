@@ -38,6 +38,7 @@ class Action(StrEnum):
     ISSUE = "issue"
     ACKNOWLEDGE = "acknowledge"
     PLAN = "plan"
+    PROGRESS = "progress"  # how far the work has come; nobody is told, nothing is handed in
     REPORT = "report"  # work told of by somebody who may not hand in himself
     SUBMIT = "submit"
     RETURN = "return"
@@ -60,6 +61,7 @@ OPEN = BEING_WORKED_ON | {Stage.SUBMITTED}
 STEPS: Mapping[Action, tuple[frozenset[Stage], Stage | None]] = {
     Action.ACKNOWLEDGE: (frozenset({Stage.ISSUED}), Stage.ACKNOWLEDGED),
     Action.PLAN: (BEING_WORKED_ON - {Stage.EXTENSION_PENDING}, Stage.IN_PROGRESS),
+    Action.PROGRESS: (BEING_WORKED_ON, None),
     Action.REPORT: (BEING_WORKED_ON, None),
     Action.SUBMIT: (BEING_WORKED_ON, Stage.SUBMITTED),
     Action.RETURN: (frozenset({Stage.SUBMITTED}), Stage.IN_PROGRESS),
@@ -289,7 +291,7 @@ _BACK_AT = {
     **dict.fromkeys(_DECIDED, Stage.EXTENSION_PENDING),
 }  # fmt: skip
 """The stages before the steps that may be taken back."""
-_CHANGE_NO_FACT = (Action.PLAN, Action.REPORT, Action.ASK_EXTENSION, Action.OBJECT)
+_CHANGE_NO_FACT = (Action.PLAN, Action.PROGRESS, Action.REPORT, Action.ASK_EXTENSION, Action.OBJECT)
 """So may these, which are taken at several stages."""
 
 

@@ -43,7 +43,7 @@ def _row(work: Work, house: House, wanted: WantedDocument, roster: Roster, case:
     verifier = roster.person(judged.by) if judged else None
     return [
         item.number, item.problem if wanted.branch else f"{item.branch}：{item.problem}", _note(case, {Action.PLAN}),
-        answers.name if answers else "", problems.due(house, case), _note(case, {Action.SUBMIT, Action.REPORT}),
+        answers.name if answers else "", problems.due(house, case), _how_far(case),
         wording.listed(dict.fromkeys(pieces)), _verdict(judged), verifier.name if verifier else "",
         item.closed_on if case.stage is Stage.CLOSED else None, _closed(case),
     ]  # fmt: skip
@@ -56,6 +56,14 @@ def _last(case: Case, actions: Collection[Action]) -> Step | None:
 def _note(case: Case, actions: Collection[Action]) -> str:
     """The last words said with such a step."""
     return next((step.note for step in reversed(case.upheld) if step.action in actions and step.note), "")
+
+
+def _how_far(case: Case) -> str:
+    """What was handed in; while the branch works at it, its last word of it, with its day."""
+    told = [one for one in case.upheld if one.action in (Action.PROGRESS, Action.SUBMIT, Action.REPORT)]
+    if told and told[-1].action is Action.PROGRESS and case.being_worked_on:
+        return f"{wording.day(told[-1].at.date())}进展：{told[-1].note}"
+    return _note(case, {Action.SUBMIT, Action.REPORT})
 
 
 def _verdict(judged: Step | None) -> str:

@@ -1,0 +1,94 @@
+"""3号交了两个，还差郑一帆; 公开栏的事先记一笔：…: how far a problem has come, which is not that it is done [decision 243]."""
+
+from collections.abc import Callable, Container
+
+from bot.language.intents import WRITES, Intent, Reading, Understanding
+from bot.language.marking import mood, numbers
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+
+PROGRESS = "progress"
+SHORTEST, LONGEST = 4, 120
+_HOW_FAR = "(?:整改|最新|目前|当前|的)*(?:进[展度]|阶段性?(?:情况|进展)|中间情况)(?:情况)?"
+_NOTE = "(?:记录?|登记|备注|更新|汇报|报告?|[说写补留同]步?)(?:一?[下个笔条句]){0,2}"
+_ASKS_TO_NOTE = (
+    f"(?:{_NOTE}(?:[0-9一二三]号)?{_HOW_FAR}|有?{_HOW_FAR}(?:{_NOTE}|如下|是|(?=[：， ]))|算(?:[0-9]号)?的?进展|记一?笔|备注(?:一?下|上)?|留个记录"
+    "|(?<![笔书登])记(?:录?一?下|上|着)(?![的了])|(?:这个情况)?记[到在]?[0-9一二三]号(?:问题)?[上里下]面?)"
+)
+_NOT_YET = "(?:暂时?|先)?(?:[别不]要?用?|别急着)给?(?:提交|交|报完成|点完成|报上去)(?:验收)?"
+_UNFINISHED = (
+    "[还尚仍暂][没未差欠缺剩空在得有要]|没[写做弄改补收换贴][完齐]|下了?单|发货|又交来?了?一|说[^，。 ]{2,3}[到还交给](?![了过])|[就只][差欠剩缺等]|差(?:一|最后|两)|正在?[^式本好常]|在(?:[做写补催改看办等弄印抄]|路上)|一小?半|过半|[七八九]成|百分之|[0-9]%"
+    "|部分|初稿|等(?!了)|不算完|卡在|另[一两外]|剩|没(?:换|来|到|盖|签成|动静)|[0-9]/[0-9]"
+)
+MAY_TELL_IT = phrase(f"{_ASKS_TO_NOTE}|{_UNFINISHED}|{_NOT_YET}")
+_TO_BE_NOTED, _GOES_ON = phrase(f"{_ASKS_TO_NOTE}|{_NOT_YET}"), phrase(f"{_UNFINISHED}|{_NOT_YET}")
+_NAMES_IT = phrase(f"(?![汇报说])(?:{_NOTE}){_HOW_FAR}|{_HOW_FAR}：")
+_HAS_BEGUN = phrase("了|已|正|收齐|在[做写补催改看办]|[0-9]/[0-9]|过半")
+_IS_DONE = phrase(
+    "(?:全部?|都|均)已?经?(?:整?改|弄|换|更新|补)(?:[完好齐]|到位)|整改(?:完|到位|结束)|可以(?:验收|交|销|提交)|(?<![不别着要给])(?<!暂不)(?:提交|报上去)(?:吧|验收)?[。了]?$"
+    "|销号"
+)
+_WAS_NOT_THEN = phrase("(?:昨天|上午|早上|之前|本来|原来)说?[还只][差欠剩缺没]|(?:解决了|齐活了?)。?$")
+_IS_ANOTHER_MATTER = phrase(
+    "如果|要是|假如|万一|延[期到]|宽限|[推缓][到几一]|来不及|异议|申诉|措施|办法是|方案|打算|计划(?![，。])|准备(?![好齐])|责任人|负责|牵头|撤[回销]|删"
+    "|提醒我|[转告][告诉]|带个?话|(?<![已我经])[跟给和][^，。 ]{2,4}[说讲](?:一[声下]|[，：])|催(?:一?下|催)|^[问让叫]|念念|看看|是[^，。]+还是"
+)
+_BY_NUMBER = phrase(
+    "(?<![0-9月十])(?:第?(?P<first>[0-9]{1,3}|[一二三四五六七八九])(?:号(?![楼线]|[上中下]午|晚上|那天)|[个条]问题)|问题(?P<second>[0-9]{1,3})号?)"
+)
+_FRAME = phrase(
+    f"(?:小助手|你好|麻烦|[请你我先就再]|只是|想|这么|这个情况|[帮给][我忙]|在[^，。：]{{1,12}}(?:[下后里]面|里))*(?:{_ASKS_TO_NOTE}|{_NOT_YET})[吧啊哈呀]?"
+    "|谢谢你?|^(?:嗯|哎|那个|小助手|你好|跟你说一下啊?(?:就是)?)+"
+)
+_ITS_NUMBER = phrase(f"(?:那个)?{_BY_NUMBER.pattern}(?:的?问题)?(?:那个|那条|这条|的(?=[，：]))?啊?")
+_IS_NO_ANSWER = phrase("算了|不记了|不用了|没事了|[说弄搞]错了|知道了")
+_PAUSES = phrase("[，。：； ]{2,}")
+_MAY_RESEMBLE_IT = frozenset({Intent.SUBMIT_ITEM, Intent.PLAN_ITEM, Intent.ADD_FINDING, Intent.AMEND})
+
+
+def as_progress(
+    said: Said, usual: Understanding, ours: Container[str], by_words: Callable[[str], str], *, is_free: bool
+) -> Reading | None:
+    """Of the one problem among `ours` that is named. Unless he `is_free` of cards and questions, only where he says so."""
+    words = said.words
+    is_asked_for = _TO_BE_NOTED.search(words) is not None
+    goes_on = _GOES_ON.search(words) is not None
+    if not (is_asked_for or (is_free and goes_on and _HAS_BEGUN.search(words))) or len(words) > LONGEST:
+        return None
+    if said.puts_a_question or mood.forwarded(words) or _IS_ANOTHER_MATTER.search(words):
+        return None
+    deeds = {one.intent for one in usual.readings if usual.asked is None} & WRITES
+    is_done = (_IS_DONE.search(words) and not goes_on) or (_WAS_NOT_THEN.search(words) and not is_asked_for)
+    if is_done or (not is_asked_for and deeds - _MAY_RESEMBLE_IT):
+        return None
+    named = {str(numbers.small(one["first"] or one["second"])) for one in _BY_NUMBER.finditer(words)}
+    known = {one for one in named if one in ours} or {by_words(words)} - {""}
+    note = _its_facts(words, known & named)
+    if len(known) != 1 or (len(note) < SHORTEST and not _NAMES_IT.search(words)):
+        return None
+    item = {"number": known.pop(), "guessed": True}
+    return reading(Intent.PLAN_ITEM, what=PROGRESS, item=item, note=note if len(note) > 1 else None)
+
+
+def as_the_answer(said: Said, usual: Understanding, asked: Reading) -> Reading | None:
+    """To 进展到哪一步了: any words that tell of work."""
+    deeds = {one.intent for one in usual.readings if usual.asked is None} & WRITES
+    tells = _HAS_BEGUN.search(said.words) or _GOES_ON.search(said.words)
+    is_another = said.puts_a_question or deeds - _MAY_RESEMBLE_IT or _IS_NO_ANSWER.search(said.words)
+    if (
+        asked.slots.get("what") != PROGRESS
+        or not tells
+        or is_another
+        or _IS_ANOTHER_MATTER.search(said.words)
+    ):
+        return None
+    return Reading(asked.intent, {**asked.slots, "note": _its_facts(said.words, ())})
+
+
+def _its_facts(words: str, named: Container[str]) -> str:
+    """His own words, without the problem's number and without what is said to us."""
+    left = _ITS_NUMBER.sub(
+        lambda one: "" if str(numbers.small(one["first"] or one["second"])) in named else one[0],
+        _FRAME.sub("，", words),
+    )
+    return _PAUSES.sub("，", left).strip("，。：； ").replace(" ", "，")
