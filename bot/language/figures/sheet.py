@@ -21,6 +21,7 @@ _NOT_WANTED = phrase(
 _A_FORM = phrase(
     "台账|名[册单]|考勤表|登记|明细|星|评分|签到|记录|清单|完成情况表|换届|党费|材料|[导发]出?(?:检查)?通报|述职报告|学时表|八有|一页"
 )
+_IS_NO_WISH = phrase("已经|[发导交报]过|发给[^，。]{2,4}了|通知|提醒|催|转告|[让叫][他各]|[交报]上来|没有?[报交]")
 _A_NUMBER = phrase("率|人均|多少|几[个次回]|[次人题个]数|数量|人次|时长|百分")
 _WHAT_IT_IS_FOR = phrase("[^，。 ]*(?:要用|会上发|着下去检查|开会的时候[^，。 ]*)")
 _OF_THE_FIGURE = frozenset({*Quantity, "event", "three_and_one", "per_head"})
@@ -32,7 +33,7 @@ _HOW_MANY_MEMBERS, _LEAVE_TAKEN = phrase("党员人?数|多少党员"), phrase("
 
 def wants_one(said: Said) -> bool:
     words = _NOT_WANTED.sub("", said.words)
-    return MAY_WANT_ONE.search(words) is not None and _A_FORM.search(words) is None
+    return MAY_WANT_ONE.search(words) is not None and not (_A_FORM.search(words) or _IS_NO_WISH.search(words))
 
 
 def by_itself(said: Said) -> Reading | None:
