@@ -42,6 +42,7 @@ PRESENCE_NAMES: dict[Presence, str] = {
 
 
 DISCLAIMER = "过程数据，以机关党委公布为准。"
+NO_SUMS_OF_DUES = "党费金额我这里不记，算不出合计。只记每个支部每月是否收齐，可以问“党费收齐了没有”。"
 """Stands below every running score [scoring 28]."""
 LEFT_AS_IT_WAS = "好的，没有办，还是原来那样。"
 NOT_DONE_YET = "好的，这次没有登记。做完了再告诉我。"

@@ -35,6 +35,8 @@ def own_dues(message: Message, work: Work) -> Reply:
 
 @routes.on(Intent.HELP, title="党费怎么交", reads=True, about="paying", in_group=wording.IN_PRIVATE)
 def paying(message: Message, work: Work) -> Reply:
+    if message.says(DeedCue.A_SUM_OF_MONEY) and (message.sender.offices or message.sender.roles):
+        return Reply(wording.NO_SUMS_OF_DUES)
     sentence = f"党费不在我这里交。交多少、怎么交，请问{_keeper(message)}。"
     if message.says(Cue.HOW_TO_PAY) and not message.says(DeedCue.HOW_DUES_ARE_RECKONED):
         return Reply(f"党费不在我这里交，请问{_keeper(message)}怎么交。要带话可以说“转告某某：……”。")
@@ -137,6 +139,8 @@ def forms(message: Message, work: Work) -> Reply:
 @routes.on(Intent.HELP, title="这里没有的事", about="beyond")
 def beyond(message: Message, work: Work) -> Reply:
     """Where the handbook speaks of it, that is the answer."""
+    if message.says(DeedCue.A_SUM_OF_MONEY) and "党费" in message.said:
+        return Reply(wording.NO_SUMS_OF_DUES)
     quoted = quoting.if_asked(message, work)
     if quoted is not None:
         return quoted

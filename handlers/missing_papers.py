@@ -25,6 +25,7 @@ from bot.language.exactly.his_branches import only_inspects
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.problem_cues import ProblemCue
 from bot.store.inspections import Draw
 from bot.store.work import Work
@@ -179,6 +180,8 @@ def _star_applied_for(message: Message, work: Work, year: int) -> str:
 @routes.on(Intent.QUERY_MISSING, title="党费收齐了没有", reads=True, audience=Audience.BRANCH, about="dues")
 def dues_missing(message: Message, work: Work) -> Reply:
     """Whether a month is complete. Who has not paid is not kept [privacy 3], so whom to ask is said."""
+    if message.says(DeedCue.A_SUM_OF_MONEY):
+        return Reply(wording.NO_SUMS_OF_DUES)
     months = months_asked(message)
     branches, his = _branches(message, permissions.OVERSEEING), ""
     if message.slots.get("branch") == ALL and only_inspects(message.sender):

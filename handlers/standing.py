@@ -196,7 +196,11 @@ def _published(result: Result, year: int, house: House) -> str:
 def _why(now: Standing) -> list[str]:
     """Every indicator that lost points, the dearest first, each with its first reasons, as far as one message holds."""
     lost = sorted((score for score in now.scores if score.lost > 0), key=lambda score: -score.lost)
-    lines = [_head(now), f"已扣{wording.points(now.lost)}" + ("：" if lost else "。")]
+    lines = [
+        _head(now),
+        f"已扣{wording.points(now.lost)}，最高可得{wording.points(now.attainable)}"
+        + ("：" if lost else "。"),
+    ]
     told = 0
     for score in lost:
         more = [

@@ -31,7 +31,8 @@ def log_talk(message: Message, work: Work) -> Reply | Proposal:
             if was_on
             else in_its_place(before, work, message.sender.account)
         )
-        return Proposal("谈心谈话", facts, message.slots, note)
+        either_way = "谁找谁谈都一样记，双方都算谈过。" * (not message.sender.offices and not note)
+        return Proposal("谈心谈话", facts, message.slots, note + either_way)
     if before is not None:
         work.own.take_back(before)
     new = activities.log_talks(work, message.sender, partners, on, message.at, was_on)

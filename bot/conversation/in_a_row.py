@@ -62,6 +62,11 @@ def _says_he_is_through(meant: Understanding) -> bool:
     return [one.slots.get("what") for one in meant.readings] == ["inspected"]
 
 
+def _is_a_word_for_one(meant: Understanding) -> bool:
+    """确认，再跟李娜说…: also where the card is a notice."""
+    return meant.asked is None and all(WORDS in one.slots and "names" in one.slots for one in meant.readings)
+
+
 def _follows_a_mild_yes(rest: str, meant: Understanding) -> bool:
     """好，4号通过; and not 行，线上开 [decision 54]."""
     return mood.asks(rest) or all(
@@ -182,7 +187,7 @@ class InARow:
             return Rest.OF_THE_CARD
         if not (yes.firm or yes.turns) and self._says_it_otherwise(meant):
             return Rest.OF_THE_CARD
-        if yes.turns and is_another:
+        if yes.turns and (is_another or (yes.firm and _is_a_word_for_one(meant))):
             return Rest.A_MATTER
         if to_card is not None and self._is_of_the_card(to_card, is_another=is_another):
             return Rest.OF_THE_CARD

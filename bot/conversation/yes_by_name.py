@@ -7,7 +7,7 @@ from bot.conversation.hearing import Heard, Listener
 from bot.language.cards import outright_yes
 from bot.language.cards.go_ahead import MAY_BE_AN_ORDER, go_ahead
 from bot.language.cards.shown import Shown
-from bot.language.context.how_it_went import rows_of_a_card
+from bot.language.context.how_it_went import rows_of_a_card, takes_the_place_of_another
 from bot.language.intents import Intent, Sure
 from bot.language.marking import mood
 from bot.store.pendings import Pending
@@ -35,7 +35,10 @@ def in_a_word(heard: Heard, listener: Listener, work: Work) -> str:
         partial(reader.closely, speaker=by, at=incoming.at),
     )
     is_before_him = shown.is_in_sight and incoming.at - card.asked_at <= waiting.JUST
-    if is_before_him and outright_yes.is_one(said, waiting.waits(card), by_itself):
+    if is_before_him and (
+        outright_yes.gives_up_the_one_before(said, shown)
+        or outright_yes.is_one(said, waiting.waits(card), by_itself)
+    ):
         return YES
     order = go_ahead(said, shown)
     if order is None or not order.rest:
@@ -50,4 +53,6 @@ def as_shown(card: Pending, work: Work) -> Shown | None:
     its_own = next((one for one in answers if one.card and card.token in one.card.task_id), None)
     readings = waiting.waits(card).readings
     lines = rows_of_a_card(its_own.text)[: len(readings)] if its_own is not None and card.shown else []
-    return Shown(readings, lines, answers[0] is its_own) if lines and len(lines) == len(readings) else None
+    if its_own is None or not lines or len(lines) != len(readings):
+        return None
+    return Shown(readings, lines, answers[0] is its_own, takes_the_place_of_another(its_own.text))

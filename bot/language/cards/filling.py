@@ -57,8 +57,6 @@ _BESIDE_AN_ANSWER = (
     "time", "due_on", "days", "reason", "minutes", "severity", "event", "place", "period",
 )  # fmt: skip
 
-_COUNTS_SOMETHING = phrase("[0-9一两二三四五六七八九十](?:个?人|[名位本份页张块次])")
-"""是1人 names no problem."""
 _ANOTHER_RECORD = phrase(f"{DAY}(?:开的)?那[次回场条]")
 """是7号那次: which record is put right."""
 
@@ -285,8 +283,7 @@ def _indicator(said: Said, _: Slots) -> Values:
 
 
 def _item(said: Said, _: Slots) -> Values:
-    bare = None if _COUNTS_SOMETHING.search(said.words) else new_number(said, None, 1)
-    numbers = numbered(as_items(said)) or ([int(bare)] if bare else [])
+    numbers = numbered(as_items(said)) or [int(one) for one in [new_number(said, None, 1)] if one]
     return {"item": numbers[0]} if numbers else {}
 
 

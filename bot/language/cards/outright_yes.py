@@ -10,6 +10,7 @@ from bot.language.cards.leaves_it import HARDLY, NOT_AT_ALL, how_much_it_leaves_
 from bot.language.cards.no_yes import is_no_yes
 from bot.language.cards.plain_yes import has_second_thoughts
 from bot.language.cards.reservations import has_a_reservation
+from bot.language.cards.shown import ANY_NOUN, Shown
 from bot.language.intents import Intent, Sure, Understanding, Waiting
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TURNS
@@ -39,6 +40,9 @@ _MAY_BE_MEANT = phrase(
     "|请假|迟到|严重|[吗么？]$|怎么|什么|多少|是不是|[帮给替]我|[告转]诉|[跟和][^，。]{1,4}说|提醒|通知|顺便|另外"
 )
 """Words that might change the card, hold it back, ask something, or be another errand."""
+_WITHOUT_THE_OTHER = phrase(
+    f"确认[，。 ]+(?:上一|(?:前面|之前|(?P<noun>{ANY_NOUN}))的?那)[条个]就?(?:不[要用]|算)了[吧。]*"
+)
 _NO_MATTER = frozenset({Intent.OTHER, Intent.AMEND, Intent.CONFIRM})
 
 
@@ -58,6 +62,12 @@ def is_one(said: Said, card: Waiting, by_itself: Callable[[str], Understanding])
     if alone.sure is Sure.QUITE and any(one.intent not in _NO_MATTER for one in alone.readings):
         return False
     return how_much_it_leaves_it(all_of_it, alone, card) > (HARDLY if clauses[-1] in talk else NOT_AT_ALL)
+
+
+def gives_up_the_one_before(said: Said, card: Shown) -> bool:
+    """确认，上一条不要了: of the card that this one has said it stands in place of."""
+    found = _WITHOUT_THE_OTHER.fullmatch(said.words)
+    return found is not None and card.has_replaced_one and not card.rows_called(found["noun"] or "")
 
 
 def _has_doubts(said: Said, card: Waiting) -> bool:

@@ -149,6 +149,7 @@ _GRANTS = frozenset({Intent.APPROVE, Intent.VERIFY_ITEM})
 """同意延期一周, 同意二支部的: what is granted is not what was asked for."""
 _BUT = phrase(
     f"(?:就是|不过|只是|但是?|可是)[^，。]{{0,8}}(?:不对|[写记弄搞]错|还没|[要得]?[换改](?![吧嘛了])|[长短轻重早晚多少]了?(?:一|{NUMBER}|{TIME}|点)(?![都个]))|^(?:对了?|是|好)的?还(?:要|有|研究|得)"
+    "|(?:准确|严格|确切)[点地来]?[说讲]|还是(?:老|原来的?)(?:地[方点]|时间)"
 )
 _NOT_AN_ORDER = {
     intent: phrase(

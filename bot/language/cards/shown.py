@@ -45,11 +45,12 @@ ANY_NOUN = "|".join(dict.fromkeys(one.noun for one in (*_CALLED.values(), _A_REM
 
 @dataclass(frozen=True, slots=True)
 class Shown:
-    """Its matters, the line of each, and whether nothing has been shown since."""
+    """Its matters, the line of each, whether nothing has been shown since, and whether it has pushed another card aside."""
 
     readings: Sequence[Reading]
     lines: Sequence[str]
     is_in_sight: bool
+    has_replaced_one: bool = False
 
     @property
     def rows(self) -> range:

@@ -10,7 +10,9 @@ from bot.language.phrase import phrase
 from bot.language.slots.nudging import SEND_AT, WORDS
 
 YES, NO = "确认", "取消"
-MAY_BE_SO = phrase("(?=.{2,24}$).*(?:提醒|[叫喊]我|设置|转|[他她]说|[换改]成|[是发]|加一句|还[要得]|只要)")
+MAY_BE_SO = phrase(
+    "(?=.{2,24}$).*(?:提醒|[叫喊]我|设置|转|[他她]说|[换改]成|[是发]|加一句|还[要得]|只要)|.{0,6}不是.{0,12}(?:话|转告|说)"
+)
 _AGREED = "(?:(?:[好对是]的?|嗯+|行|可以|没错)[， ]?)?"
 _END = "[吧啊哈呗。！]*"
 _DO_REMIND = phrase(
@@ -23,6 +25,10 @@ _ANOTHER_ONE = phrase(f"(?:(?:人|名字|[说打写])错了，(?:应该)?是|[�
 _ONE_THING_MORE = phrase(f"(?:再?加(?:一|{NUMBER})句|还要|还得)[，： ]?(?P<note>[^，。]{{2,16}}?){_END}")
 _AT_THAT_TIME = phrase(f"{_AGREED}(?:{DAY}|{PART}|{TIME})+提醒我{_END}")
 _DO_SEND = phrase(f"{_AGREED}(?:马上|现在就?|立刻|帮我)发(?:一下|出去)?{_END}")
+_WAS_NO_WORD_FOR_HIM = phrase(
+    f"(?:不对|错了|[哎哦，。 ])*我?不是(?:[要让叫]你?)?(?:[给跟](?:{NAME}|[他她])(?:[捎带传]个?话|说)|转告(?:{NAME}|[他她])?)[的啊]?[，。 ]+"
+    "我?就?是(?P<rest>我?(?:自己)?[要想](?:登记|请假|[记报补]).{2,})"
+)
 _TO_OTHERS = phrase(
     f"(?:不[用要]发?(?:全体|大家)，只?[发要]|(?:对象)?改成(?:通知|发给?)?)(?P<them>支委|党?小?组长|预备党员)(?:就行)?{_END}"
 )
@@ -40,6 +46,8 @@ def in_plain_words(said: Said, card: Reading, *, speaks_of_one: bool) -> str:
         return f"只发{others['them']}" if others else YES if is_a_yes else ""
     if _DO_TELL.fullmatch(said.words):
         return YES
+    if his_own := _WAS_NO_WORD_FOR_HIM.fullmatch(said.text):
+        return f"{NO}。另外，{said.marks.plain(his_own['rest'])}"
     another = said.known() if _ANOTHER_ONE.fullmatch(said.text) else []
     return f"不是{card.slots['names'][0]}，是{another[0].name}" if another and not speaks_of_one else ""
 

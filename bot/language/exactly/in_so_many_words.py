@@ -14,7 +14,7 @@ from bot.language.phrase import phrase
 from bot.language.slots.nudging import WORDS
 from bot.language.slots.own import own_state
 
-_GO = "(?:[要用得](?:不[要用])?|需不需要)(?:去|参加)"
+_GO = "(?:[要用得](?:不[要用])?|需要?不需要)(?:去|参加)"
 _MUST_GO = phrase(
     f"(?:{EVENT}|那个?会)[^。假补]{{0,6}}(?:有我[没吗不]|我不用[去来]的?[吧吗]|我去不去|(?:要不要|用不用|[要用])我(?:去|参加)|我?还?[要用](?:去|参加)不[要用]?|我[^，。假补]{{0,2}}{_GO})|^我不是[^，。]{{2,4}}，{EVENT}[也还]{_GO}"
     f"|(?:{EVENT}|{DAY}的?那个)我?(?:必须|一定要|非得)(?:去|参加)[吗么不]"

@@ -116,7 +116,11 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
         or (_HAVE_IT_LOGGED.search(said.words) and not _TELLS.search(_OTHERS_SAY.sub("", said.words)))
     ):
         return None
-    if said.has(_ONLY_A_PLAN) or _NOT_TO_HIM.search(said.text, 0, whom.place.start):
+    if (
+        said.has(_ONLY_A_PLAN)
+        or _NOT_TO_HIM.search(said.text, 0, whom.place.start)
+        or said.has(_HAS_ASKED_HIM)
+    ):
         return None
     place = _to_its_end(said, whom, _from_its_start(said, place), read, part)
     start, end = place.start, place.end
@@ -140,6 +144,10 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
 _ARE_FOR_NOBODY = phrase("了|计(?![划算分])|道(?![歉个声理谢])|(?:[嗯好行]，)?等我$|我?[打写说]错了$")
 """The second half of a word that was cut in two (回话了, 知道); or all that is left is said to the bot."""
 _NOT_TO_HIM = phrase(f"{DO_NOT_TELL}$")
+_HAS_ASKED_HIM = phrase(
+    f"^[^告催让叫问]*问[了过](?:(?:一|{NUMBER})?下)?{NAME}(?!.*(?:告|[跟和给][^，。]{{1,3}}[说讲]|问|通知|提醒|[催让叫]|[带捎].?话))"
+)
+"""我问了一下刘洋，他说…: that is over."""
 _ONLY_A_PLAN = phrase(f"^(?:{DAY}|{PART}|{TIME})+召?开{EVENT}[， ](?:在|地点)[^，。 ]+[室厅庭]。?$")
 """The 党员 of 支部党员大会 are not spoken to."""
 _ITS_OCCASION = phrase(

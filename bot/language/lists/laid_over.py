@@ -10,8 +10,9 @@ from bot.language.lists.fragments import Fragment, How
 from bot.language.marking import away
 from bot.language.marking.days import Day, Tense, monday
 from bot.language.marking.items import as_days, as_items, numbered
-from bot.language.marking.marks import DAY, NAME
+from bot.language.marking.marks import DAY, NAME, NUMBER
 from bot.language.marking.said import Said
+from bot.language.phrase import phrase
 from bot.language.slots.near_it import near
 
 HOUR, FEWEST_MINUTES, A_DAYS_WORK, LAST_OF_A_MONTH = 60, 10, 12 * 60, 31
@@ -128,9 +129,12 @@ def _what_holds(told: Fragment, deed: Reading) -> Values:
     return kept
 
 
+_SO_MANY_PEOPLE = phrase(f"{NUMBER}个?[人位名]")
+
+
 def problems_named(told: Fragment) -> list[int]:
     """4号, 问题4, a bare 4; nothing where it has any other value."""
-    if told.lengths or told.people or told.titles:
+    if told.lengths or told.people or told.titles or told.said.has(_SO_MANY_PEOPLE):
         return []
     marks = [*told.items, *(first for first, last in told.days if not last)]
     numbers = [numbered(as_items(told.said.part(one))) for one in marks]
