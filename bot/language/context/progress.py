@@ -35,6 +35,9 @@ _IS_ANOTHER_MATTER = phrase(
     "如果|要是|假如|万一|延[期到]|宽限|[推缓][到几一]|来不及|异议|申诉|措施|办法是|方案|打算|计划(?![，。])|准备(?![好齐])|责任人|负责|牵头|撤[回销]|删"
     "|提醒我|[转告][告诉]|带个?话|(?<![已我经])[跟给和][^，。 ]{2,4}[说讲](?:一[声下]|[，：])|催(?:一?下|催)|^[问让叫]|念念|看看|是[^，。]+还是|几[本个人份]了|[差欠剩][啥谁哪什]|了没(?:有|[，。 ]|$)"
 )
+_ANOTHER_IS_DONE = phrase(
+    "[改弄][好完]了[，。 ].*[0-9一二三四五]号|^[0-9]号已[^，。]{2,3}，(?:剩下|其[他余]|另外?)的?[两俩几][个条]"
+)
 _BY_NUMBER = phrase(
     "(?<![0-9月十])(?:第?(?P<first>[0-9]{1,3}|[一二三四五六七八九])(?:号(?![楼线]|[上中下]午|晚上|那天)|[个条]问题)|问题(?P<second>[0-9]{1,3})号?)"
 )
@@ -60,7 +63,9 @@ def as_progress(
     if said.puts_a_question or mood.forwarded(words) or _IS_ANOTHER_MATTER.search(words):
         return None
     deeds = {one.intent for one in usual.readings if usual.asked is None} & WRITES
-    is_done = (_IS_DONE.search(words) and not goes_on) or (_WAS_NOT_THEN.search(words) and not is_asked_for)
+    is_done = (_IS_DONE.search(words) and not goes_on) or (
+        not is_asked_for and (_WAS_NOT_THEN.search(words) or _ANOTHER_IS_DONE.search(words))
+    )
     if is_done or (not is_asked_for and deeds - _MAY_RESEMBLE_IT):
         return None
     named = {str(numbers.small(one["first"] or one["second"])) for one in _BY_NUMBER.finditer(words)}

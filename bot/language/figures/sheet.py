@@ -51,6 +51,8 @@ def going_on(said: Said, before: Slots) -> Reading | None:
     with suppress(Unclear):
         new = _parts(said, _words(said))
         gone = _ITS_PARTS if new.get("figure", before["figure"]) != before["figure"] else ()
+        if gone and not _A_NUMBER.search(said.words):
+            return None  # 把问题导出来 wants the problems
         kept = {name: before[name] for name in _KEPT if name in before and name not in gone}
         return _as_a_reading({"across": Across.BRANCH, **kept, **new})
     return None
