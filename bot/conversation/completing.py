@@ -88,7 +88,9 @@ def of_the_last_deed(
         return None
     if own is None or is_of_another(said, before, own.recorded_at.date()):
         return None
-    if said.says(Cue.STUDIED_ALONE) and own.mark is not None:
+    if own.mark is not None and (
+        said.says(Cue.STUDIED_ALONE) or (said.says(DeedCue.STUDIED_BESIDES) and said.length())
+    ):
         return None  # it is not of the session at which he has signed in since
     if more and not unclear:
         return _more_of_it(before, reading, said)

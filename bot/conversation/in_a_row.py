@@ -52,6 +52,7 @@ class Rest(Enum):
     A_MATTER = auto()  # the yes holds, and it is answered next
 
 
+_TAKE_BACK = frozenset({Intent.REVOKE, Intent.CANCEL_MEETING, Intent.CANCEL_ITEM})
 _NEVER_OF_A_CARD = (
     frozenset({Intent.LEAVE, Intent.LOG_STUDY, Intent.MAKE_UP, Intent.LOG_TALK}) | DECIDES | OF_ITEMS
 )
@@ -95,6 +96,8 @@ class InARow:
             clean(self.message.text), waiting.waits(self.pending)
         )
         yes = yes_first(self.message.text) if may_be_one else None
+        if yes is not None and yes.turns and not yes.firm and self._takes_back_out_of_sight():
+            return self.goes_on(yes.rest)
         if yes is not None and yes.firm and (but_one := self._all_but_one(yes.rest)):
             return but_one
         if yes is not None and not yes.firm and self._decides() and wants_something_first(yes.rest):
@@ -117,6 +120,11 @@ class InARow:
 
     def _decides(self) -> bool:
         return all(one.intent in DECIDES for one in waiting.waits(self.pending).readings)
+
+    def _takes_back_out_of_sight(self) -> bool:
+        """行，另外…, after an answer to something else: that 行 strikes out no record."""
+        takes_back = any(one.intent in _TAKE_BACK for one in waiting.waits(self.pending).readings)
+        return takes_back and not replies.proposes(shown_last(self.message, self.work))
 
     def _all_but_one(self, rest: str) -> Reply | None:
         """确认，孙涛的不同意, to a card that grants several leaves."""

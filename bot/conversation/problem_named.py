@@ -126,6 +126,9 @@ def asked_about(message: Message, alone: Understanding, said: Said, work: Work) 
         (said.says(Cue.SAYS_THAT_ONE) or said.says(ProblemCue.BY_ITS_MATTER))
         and (is_of_problems or said.says(ProblemCue.WHETHER_PUT_RIGHT))
     )
+    if first.intent is Intent.QUERY_RULE and said.says(ProblemCue.AM_I_ONE_OF_THEM):
+        alike = by_words(said.words, work.cases.of_branch(message.sender.branch))
+        return Understanding((how_it_stands(alike[0]),)) if len(alike) == 1 and alike[0].open else None
     is_named = numbered(said) or (branch and message.sender.roles) or is_that_one
     may_be = first.intent in _MAY_RESEMBLE or (
         first == Reading(Intent.OTHER) and said.says(ProblemCue.WHO_IS_MEANT)

@@ -21,13 +21,18 @@ _HIS_BRANCH = phrase("(?P<who>[^，。 ]{2,4}?)(?:[他她]们|那个|所在的?)
 _SO_MANY_BRANCHES = phrase(
     f"(?:全院|全部|所有|[我咱]们|这)*(?<![0-9{CHINESE}有前后第])(?P<many>[0-9]{{1,3}}|[{CHINESE}]{{1,3}})个党?支部(?![中里]|都?[没未]|的?平均)"
 )
+_LIKE_THAT_ONE = phrase("^像[^，。]{1,6}支部[这那一]样([^，。]{2,12}?)的?还有哪(?:几[个家]|些|个)(?:支部)?")
+_ITS_SESSION_FIRST = phrase(
+    "^([0-9月]{1,5}[日号]的[^，。]{0,4}(?:学习|[会课]|党日))[，,](?=还?有?(?:哪些|哪几|谁)[^，。]{0,6}[没未])"
+)
 _IS_FOR_OTHERS = phrase("通知|转告|告诉(?!我)|提醒|催|[：:]")
 _TO_DO = phrase("还?有(?:什么|啥|哪些)待办")
 
 
 def with_its_subject(text: str, speaker: Person, roster: Roster) -> str:
     """As it was, where those words fit nobody, or several."""
-    text = _of_all_branches(text, roster) if speaker.roles else text
+    text = _ITS_SESSION_FIRST.sub(r"\1", text)
+    text = _LIKE_THAT_ONE.sub(r"哪些支部\1", _of_all_branches(text, roster)) if speaker.roles else text
     if len(text) > LONGEST or "，" in text:
         return text
     if (found := _HIS_BRANCH.match(text)) and len(people := roster.named(found["who"])) == 1:

@@ -21,7 +21,8 @@ _UNFINISHED = (
     "|部分|初稿|等(?!了)|不算完|卡在|另[一两外]|剩|没(?:换|来|到|盖|签成|动静)|[0-9]/[0-9]"
 )
 MAY_TELL_IT = phrase(f"{_ASKS_TO_NOTE}|{_UNFINISHED}|{_NOT_YET}")
-_TO_BE_NOTED, _GOES_ON = phrase(f"{_ASKS_TO_NOTE}|{_NOT_YET}"), phrase(f"{_UNFINISHED}|{_NOT_YET}")
+_TO_BE_NOTED, _HOLDS_IT_BACK = phrase(_ASKS_TO_NOTE), phrase(_NOT_YET)
+_GOES_ON = phrase(f"{_UNFINISHED}|{_NOT_YET}")
 _NAMES_IT = phrase(f"(?![汇报说])(?:{_NOTE}){_HOW_FAR}|{_HOW_FAR}：")
 _HAS_BEGUN = phrase("了|已|正|过|啦|老样子|卡在|[0-9三四]缺|收齐|在[做写补催改看办]|[0-9]/[0-9]|过半")
 _IS_DONE = phrase(
@@ -33,7 +34,7 @@ _WAS_NOT_THEN = phrase(
 )
 _IS_ANOTHER_MATTER = phrase(
     "如果|要是|假如|万一|延[期到]|宽限|[推缓][到几一]|来不及|异议|申诉|措施|办法是|方案|打算|计划(?![，。])|准备(?![好齐])|责任人|负责|牵头|撤[回销]|删"
-    "|提醒我|[转告][告诉]|带个?话|(?<![已我经])[跟给和][^，。 ]{2,4}[说讲](?:一[声下]|[，：])|催(?:一?下|催)|^[问让叫]|念念|看看|是[^，。]+还是|几[本个人份]了|[差欠剩][啥谁哪什]|了没(?:有|[，。 ]|$)"
+    "|提醒我|[转告][告诉]|带个?话|(?<![已我经])[跟给和][^，。 ]{2,4}[说讲](?:一[声下]|[，：])|催(?:一?下|催)|^[问让叫]|念念|看看|想问|是[^，。]+还是|几[本个人份]了|[差欠剩][啥谁哪什]|了没(?:有|[，。 ]|$)"
 )
 _ANOTHER_IS_DONE = phrase(
     "[改弄][好完]了[，。 ].*[0-9一二三四五]号|^[0-9]号已[^，。]{2,3}，(?:剩下|其[他余]|另外?)的?[两俩几][个条]"
@@ -56,7 +57,7 @@ def as_progress(
 ) -> Reading | None:
     """Of the one problem among `ours` that is named. Unless he `is_free` of cards and questions, only where he says so."""
     words = said.words
-    is_asked_for = _TO_BE_NOTED.search(words) is not None
+    is_asked_for = bool(_TO_BE_NOTED.search(words) or (is_free and _HOLDS_IT_BACK.search(words)))
     goes_on = _GOES_ON.search(words) is not None
     if not (is_asked_for or (is_free and goes_on and _HAS_BEGUN.search(words))) or len(words) > LONGEST:
         return None

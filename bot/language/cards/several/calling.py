@@ -63,6 +63,9 @@ _BY_ITS_KIND = phrase(
     f"(?:[那把就哦嗯你]|[光只就]?[留记]|[光只]要)*(?:[那这](?:{NUMBER}|一)?[个条])?"
     f"(?P<noun>{ANY_NOUN}|谈(?=的))(?!一?下|大家|全|{NAME}|[他她我]){_THAT_ONE}?"
 )
+_ITS_KIND_LAST = phrase(
+    f"(?:(?P<alone>只需?要?)|不[必用要]|无需|别)再?(?:登记|[记设发留])[^，。改换给]{{0,8}}?(?P<noun>{ANY_NOUN})(?:就行|即可)?[了吧]*"
+)
 _BY_A_FACT = phrase(
     f"(?P<before>(?:[那把就哦给留]|[光只先][留要记]|这次|先|跟|只[下发]给?|就?是|除了|不是)*)"
     f"(?:(?P<mark>{DAY}|{PERIOD}|{PART}|{TIME}|{NAME}|{BRANCH}|{ITEM}|{LENGTH})(?:[他她]们)?|(?P<words>一般|较重|严重|{NUMBER}))"
@@ -152,6 +155,10 @@ class CardRows:
             return Calling(held, said.words)
         if _NO_REMINDER.fullmatch(said.words) and (reminder := _if_one(self.card.rows_called("提醒"))):
             return Calling(reminder, "不要")
+        if (last := _ITS_KIND_LAST.fullmatch(said.words)) and (
+            one := _if_one(self.card.rows_called(last["noun"]))
+        ):
+            return Calling(one, "只留" if last["alone"] else "不要")
         found = _BY_ITS_KIND.match(said.text)
         rows = (
             _if_one(self.card.rows_called(_ANOTHER_NOUN.get(found["noun"], found["noun"]))) if found else None
