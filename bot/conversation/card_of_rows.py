@@ -5,10 +5,10 @@ from datetime import date
 
 from bot.conversation.router import Message
 from bot.domain.activity import Event, due_people
-from bot.language.cards import row_named, rows
 from bot.language.cards.card_words import with_the_right_words
 from bot.language.cards.labelled import only_tells_who_was_away
 from bot.language.cards.one_change import with_one_change
+from bot.language.cards.several import row_named, rows
 from bot.language.intents import Intent, Reading, Settles, Waiting
 from bot.language.marking.said import Said
 

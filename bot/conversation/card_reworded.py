@@ -9,7 +9,6 @@ from bot.conversation.one_of_them import with_their_hours
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.language.cards import pointed_at
-from bot.language.cards.by_place import with_its_term
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.card_words import topic_told
 from bot.language.cards.choosing import agrees_to_the_guess
@@ -21,6 +20,7 @@ from bot.language.cards.one_more_meeting import held_with
 from bot.language.cards.plain_yes import ends_in_a_yes, is_a_yes_to_this_card
 from bot.language.cards.reworded import only_fills, reworded
 from bot.language.cards.roll_words import by_pointing, in_one_word
+from bot.language.cards.several.by_place import with_its_term
 from bot.language.cards.staying import but_what_stays
 from bot.language.cards.the_one_away import with_his_name, with_their_names, with_those_on_leave
 from bot.language.context import suggested

@@ -24,8 +24,7 @@ from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry, Tried
 from bot.conversation.talk_again import WAS_ON
 from bot.domain.case import Stage
-from bot.language.cards.one_row import with_one_row_changed
-from bot.language.cards.row_named import people_of
+from bot.language.cards.several.row_named import people_of
 from bot.language.context import how_it_went
 from bot.language.intents import SAID, Intent, Reading
 from bot.language.lists.fragments import Fragment, How, fragment
@@ -63,11 +62,8 @@ def second_tries(
 ) -> list[SecondTry]:
     if not message.is_typed_in_private:
         return []
-    marked = partial(message.reader.marked, speaker=message.sender, at=message.at)
-    told, has_rows = fragment(marked(message.text)), waits is not None and len(waits.readings) > 1
-    last = _last(message, waits, work) if told is not None or has_rows else None
-    if last is not None and (rows := with_one_row_changed(marked(message.text), last.card, marked)):
-        return [SecondTry(partial(_has_other_rows, rows), partial(on_a_card, message, rows, work))]
+    told = fragment(message.reader.marked(message.text, message.sender, message.at))
+    last = _last(message, waits, work) if told is not None else None
     if told is None or last is None:
         return []
     if "item" in last.deed.slots:
@@ -228,12 +224,6 @@ def on_a_card(message: Message, card: Sequence[Reading], work: Work) -> Reply:
     work.pending.drop(str(message.address))
     each = [shown_first(Reading(one.intent, {SAID: message.text, **one.slots})) for one in card]
     return together(replace(message, is_pieced=True), each, work)
-
-
-def _has_other_rows(rows: Sequence[Reading], usual: Tried) -> bool:
-    is_of_its_kind = {one.intent for one in usual.waits} <= {one.intent for one in rows}
-    is_the_same = is_of_its_kind and [*map(_its_values, usual.waits)] == [*map(_its_values, rows)]
-    return usual.wrote or not is_the_same
 
 
 def _people_on(card: Sequence[Reading]) -> list[str]:

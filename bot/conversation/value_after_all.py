@@ -10,7 +10,7 @@ from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry, Tried
 from bot.conversation.while_asked import is_a_fresh_question
 from bot.language.cards.after_all import AfterAll, after_all, answer_first, may_be_one
-from bot.language.cards.row_named import people_of
+from bot.language.cards.several.row_named import people_of
 from bot.language.choice.offering import CARDS
 from bot.language.context import how_it_went
 from bot.language.intents import Intent, Reading

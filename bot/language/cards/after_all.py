@@ -9,7 +9,7 @@ from datetime import date
 from typing import NamedTuple
 
 from bot.domain.activity import Event
-from bot.language.cards.row_named import people_of
+from bot.language.cards.several.row_named import people_of
 from bot.language.intents import Intent, Reading
 from bot.language.lists.laid_over import FEWEST_MINUTES, is_that_day
 from bot.language.marking.days import Tense

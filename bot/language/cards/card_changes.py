@@ -7,13 +7,13 @@ from datetime import date
 from bot.domain.activity import Event
 from bot.domain.people import Branch
 from bot.language.cards import needed
-from bot.language.cards.by_place import place_in, without_one
 from bot.language.cards.card_matters import moves, one_fault, only_these
 from bot.language.cards.card_words import by_name, in_words
 from bot.language.cards.choosing import wanted
 from bot.language.cards.editing import edited
 from bot.language.cards.filling import filled
 from bot.language.cards.meeting_changes import with_topic
+from bot.language.cards.several.by_place import place_in, without_one
 from bot.language.intents import (
     Asked,
     Intent,

@@ -7,7 +7,6 @@ from bot.domain.people import Branch
 from bot.language.cards.and_more import before_a_yes
 from bot.language.cards.another_matter import is_another_matter
 from bot.language.cards.answering import meant, together, with_the_rest
-from bot.language.cards.by_place import with_one_changed, without_one
 from bot.language.cards.card_changes import as_weighed, complete, on_the_same_days, with_changes
 from bot.language.cards.card_matters import (
     as_signed_in,
@@ -24,6 +23,7 @@ from bot.language.cards.few_words import is_a_command, is_beside_the_card
 from bot.language.cards.part_played import with_a_part_there
 from bot.language.cards.plain_answers import is_for_an_outsider, nods, several
 from bot.language.cards.settling import CHANGES, tells_who_came
+from bot.language.cards.several.by_place import with_one_changed, without_one
 from bot.language.choice.offering import picked, taken
 from bot.language.choice.overruling import what_it_is
 from bot.language.intents import (

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Sequence
 from datetime import date
 
-from bot.language.cards.rows import RowsMeant, by_their_places
+from bot.language.cards.several.rows import RowsMeant, by_their_places
 from bot.language.intents import PEOPLE, Reading
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT
