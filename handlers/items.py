@@ -292,7 +292,12 @@ def _history(message: Message, work: Work, case: Case) -> str:
         f"{item.branch}{problems.label(item)}（{problems.severity(item)}{about}）：{_standing(message, case)}。"
     ]
     officer = bool(message.sender.offices_on(message.today) or message.sender.roles)
-    for step in case.steps[-SHOWN_STEPS:]:
+    knows_the_work = (
+        officer or case.responsible == message.sender.account
+    )  # a word of progress may name people
+    for step in [one for one in case.steps if knows_the_work or one.action is not Action.PROGRESS][
+        -SHOWN_STEPS:
+    ]:
         who = f"（{problems.name_of(message.roster, step.by)}）" if officer else ""
         until = f"至{wording.day(step.until)}" if step.until and step.action is Action.ASK_EXTENSION else ""
         lines.append(

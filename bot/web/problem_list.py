@@ -9,7 +9,7 @@ from urllib.parse import quote
 
 from bot import wording
 from bot.affairs import problems, verification
-from bot.domain.case import Case, Stage
+from bot.domain.case import Action, Case, Stage
 from bot.domain.rectification import SEVERITY_NAMES
 from bot.store.evidence import Piece
 from bot.web.counts import Counts
@@ -151,7 +151,9 @@ def story(visit: Visit, case: Case, *, named: bool) -> Iterable[str]:
             yield f"{wording.day(item.handed_in_on)}提交整改"
         if item.closed_on is not None:
             yield f"{wording.day(item.closed_on)}销号"
-    for step in case.steps:
+    for step in (
+        one for one in case.steps if named or one.action is not Action.PROGRESS
+    ):  # it may name people
         person = visit.work.people.roster().person(step.by) if named else None
         who = f"{person.name} " if person is not None else ""
         note = f"：{step.note}" if step.note else ""
