@@ -215,7 +215,7 @@ class FigureTable:
         head = f"{whose}{self._when(of)}{self._name}"
         figure = figure_sheet.Headed(whose, self._name, self._unit, self._basis, self._as_shown)
         made = figure_sheet.make(figure, times)
-        return made and Reply(f"{head}统计表，请查收文件。\n{self._basis}", document=made)
+        return Reply(f"{head}统计表，请查收文件。\n{self._basis}", document=made) if made else None
 
     def _so_many(self, head: str, labels: Sequence[str], told: Mapping[str, str]) -> list[str]:
         if not labels:

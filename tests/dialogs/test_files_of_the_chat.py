@@ -13,8 +13,8 @@ from bot.store import Work
 
 def rows_of(reply: Reply) -> list[list[object]]:
     assert reply.document is not None, reply.text
-    book = CalamineWorkbook.from_filelike(BytesIO(reply.document.data), load_merged_cells=False)
-    sheet = book.get_sheet_by_index(0)
+    book = CalamineWorkbook.from_filelike(BytesIO(reply.document.data))
+    sheet = book.get_sheet_by_index(0, load_merged_cells=False)
     return [list(row) for row in sheet.to_python()]
 
 

@@ -319,8 +319,7 @@ def _says_no_more(words: Said, whom: Addressed, read: Understanding) -> bool:
     """Than the notice of a meeting would, or the reminder of what is owed."""
     first, to = read.readings[0], whom.slots[TO]
     if first.intent in _ANNOUNCED:
-        is_moved = first.intent is Intent.MOVE_MEETING and {"event", "notify"} <= set(first.slots)
-        return to != PASSED_ON and (read.asked is None or is_moved)
+        return to != PASSED_ON and read.asked is None
     what = str(first.slots.get("what")) if first.intent is Intent.NOTIFY else ""
     if what in _OWED and "names" in first.slots and _BEGINS_WITH_A_NAME.match(words.text):
         return True  # 给孙涛 高翔 张明发个提醒: the row was cut in two

@@ -32,7 +32,7 @@ _SAYS_NOTHING = phrase(
     "|[改换挪推调放定提延限给归分交算按是成为到在至去用让由来也再就得要都那个把人开办行好了吧哈啊呢嗯呃哦→>-]"
 )
 _ITS_TOPIC = phrase(
-    "(?:(?:内容|[学读看]的)(?:其实|应该?)?(?:[是为]|改[成为])|是(?=《))《?(?P<it>[一-鿿]{2,20})》?"
+    "(?:(?:内容|[学读看]的)(?:其实|应该?)?(?:[是为]|改[成为])|[学读看]的(?![时日不没])|是(?=《))《?(?P<it>[一-鿿]{2,20})》?"
 )
 _MERE_MANNER = phrase("(?:[学看读谈写切下的]|[这那][条次场回]|日期){0,4}")
 _NOT_SO = phrase(f"不是(?:{DAY}|{TIME}|{LENGTH}|{NAME})")
@@ -52,7 +52,7 @@ _FACT_CALLED = {
 
 def wanted_on(row: OnARow, said: Said) -> Facts:
     """Nothing unless every value in the words has its place on the row, and little else is said."""
-    if RowFact.TOPIC in row.facts and (topic := _ITS_TOPIC.fullmatch(said.text)):
+    if row.intent is Intent.LOG_STUDY and (topic := _ITS_TOPIC.fullmatch(said.text)):
         return {RowFact.TOPIC: topic["it"]}
     wanted: Facts = {}
     said = said if row.item else as_days(said)
