@@ -11,45 +11,56 @@ PROGRESS = "progress"
 SHORTEST, LONGEST = 4, 120
 _HOW_FAR = "(?:整改|最新|目前|当前|的)*(?:进[展度]|阶段性?(?:情况|进展)|中间情况)(?:情况)?"
 _NOTE = "(?:记录?|登记|备注|更新|汇报|报告?|[说写补留同]步?)(?:一?[下个笔条句]){0,2}"
-_ASKS_TO_NOTE = (
-    f"(?:{_NOTE}(?:[0-9一二三]号)?{_HOW_FAR}|有?{_HOW_FAR}(?:{_NOTE}|如下|是|(?=[：， ]))|算(?:[0-9]号)?的?进展|记一?笔|备注(?:一?下|上)?|留个记录|请予记录|(?:特此说明)?备查|(?:给[0-9一二三]号)?添一句|(?:将以下情况)?记入(?:[0-9]号问题)?(?:台账)?"
-    "|(?<![笔书登])记(?:录?一?下|上|着)(?![的了])|(?:这个情况)?记[到在]?[0-9一二三]号(?:问题)?[上里下]面?)"
+_A_NUMBER = "[0-9一二三]号"
+_AS_PROGRESS = (
+    f"{_NOTE}(?:{_A_NUMBER})?{_HOW_FAR}|有?{_HOW_FAR}(?:{_NOTE}|如下|是|(?=[：， ]))|算(?:{_A_NUMBER})?的?进展"
+    f"|记一?笔|备注(?:一?下|上)?|留个记录|(?:特此说明)?备查|(?:给{_A_NUMBER})?添一句"
+    f"|(?:将以下情况)?记入(?:{_A_NUMBER}问题)?(?:台账)?|(?:这个情况)?记[到在]?{_A_NUMBER}(?:问题)?[上里下]面?"
 )
+_OF_ANY_RECORD = "请予记录|(?<![笔书登])记(?:录?一?下|上|着)(?![的了])"
 _NOT_YET = "(?:暂时?|先)?(?:[别不]要?用?|别急着)给?(?:提交|交|报完成|点完成|报上去)(?:验收)?"
 _UNFINISHED = (
-    "[还尚仍暂][没未差欠缺剩空在得有要待需]|(?:仍|还)是[旧老]|目前未|余下|[0-9三四]缺[0-9一二]|回去(?:改|重)|返工|再签|接着[来弄贴]|没[写做弄改补收换贴][完齐]|下了?单|发货|又交来?了?一|说[^，。 ]{2,3}[到还交给](?![了过])|[就只][差欠剩缺等]|差(?:一|最后|两)|正在?[^式本好常]|在(?:[做写补催改看办等弄印抄]|路上)|一小?半|过半|[七八九]成|百分之|[0-9]%"
-    "|部分|初稿|等(?!了)|不算完|卡在|另[一两外]|剩|没(?:换|来|到|盖|签成|动静)|[0-9]/[0-9]"
+    "[还尚仍暂][没未差欠缺剩空在得有要待需]|[就只][差欠剩缺等]|差(?:一|最后|两)|目前未|余下|剩|另[一两外]|[仍还]是[旧老]"  # what lacks
+    "|没(?:[写做弄改补收换贴][完齐]|换|来|到|盖|签成|动静)|不算完"
+    "|一小?半|过半|[七八九]成|百分之|[0-9]%|[0-9]/[0-9]|[0-9三四]缺[0-9一二]|部分|初稿|又交来?了?一"  # a part of it
+    "|(?<![更纠改])正在?[^式本好常]|在(?:[做写补催改看办等弄印抄]|路上)|回去[改重]|返工|再签|接着[来弄贴]"  # under way
+    "|(?<![稍用])等(?!了)|卡在|下了?单|发货|说[^，。 ]{2,3}[到还交给](?![了过])"  # what it waits for
 )
-MAY_TELL_IT = phrase(f"{_ASKS_TO_NOTE}|{_UNFINISHED}|{_NOT_YET}")
-_TO_BE_NOTED, _HOLDS_IT_BACK = phrase(_ASKS_TO_NOTE), phrase(_NOT_YET)
-_GOES_ON = phrase(f"{_UNFINISHED}|{_NOT_YET}")
+MAY_TELL_IT = phrase(f"{_AS_PROGRESS}|{_UNFINISHED}|{_NOT_YET}")
+_TO_BE_NOTED, _HOLDS_IT_BACK, _GOES_ON = phrase(_AS_PROGRESS), phrase(_NOT_YET), phrase(_UNFINISHED)
 _NAMES_IT = phrase(f"(?![汇报说])(?:{_NOTE}){_HOW_FAR}|{_HOW_FAR}：")
-_HAS_BEGUN = phrase("了|已|正|过|啦|老样子|卡在|[0-9三四]缺|收齐|在[做写补催改看办]|[0-9]/[0-9]|过半")
-_IS_DONE = phrase(
-    "(?:全部?|都|均)已?经?(?:整?改|弄|换|更新|补)(?:[完好齐]|到位)|整改(?:完|到位|结束)|可以(?:验收|交|销|提交)|(?<![不别着要给])(?<!暂不)(?:提交|报上去)(?:吧|验收)?[。了]?$"
-    "|销号"
+_HAS_BEGUN = phrase(
+    f"[了已正过啦]|老样子|卡在|[0-9三四]缺|收齐|在[做写补催改看办]|[0-9]/[0-9]|{_OF_ANY_RECORD}"
 )
-_WAS_NOT_THEN = phrase(
-    "(?:昨天|上午|早上|之前|本来|原来)说?[还只][差欠剩缺没]|(?:剩下|余下)[^，。 ]{1,8}也已?|(?:解决了|齐活了?|整改到位|(?<![不别要])报完成)。?$"
+_ALL_OF_IT_IS_DONE = phrase(
+    "(?:全部?|都|均)已?经?(?:整?改|弄|换|更新|补)(?:[完好齐]|到位)|整改(?:完|到位|结束)|可以(?:验收|交|销|提交)|销号"
 )
+_SOMETHING_IS_DONE = phrase(
+    "(?<!说是整)(?<!没)[改弄][完好](?:了|的是)|整改(?:完成|到位)|已经?改完|都完成|解决了|齐活|报完成|交差|先交|(?<!前)提交|报上去"
+    "|(?:昨天|上午|早上|之前|本来|原来)说?[还只][差欠剩缺没]|(?:剩下|余下)[^，。 ]{1,8}也"  # it lacked then
+    "|^[0-9]号已[^，。]{2,3}，(?:剩下|其[他余]|另外?)的?[两俩几][个条]"  # the others are problems
+)
+"""This problem, or another one beside it."""
 _IS_ANOTHER_MATTER = phrase(
-    "如果|要是|假如|万一|延[期到]|宽限|[推缓][到几一]|来不及|异议|申诉|措施|办法是|方案|打算|计划(?![，。])|准备(?![好齐])|责任人|负责|牵头|撤[回销]|删"
-    "|提醒我|[转告][告诉]|带个?话|(?<![已我经])[跟给和][^，。 ]{2,4}[说讲](?:一[声下]|[，：])|催(?:一?下|催)|^[问让叫]|念念|看看|想问|是[^，。]+还是|几[本个人份]了|[差欠剩][啥谁哪什]|了没(?:有|[，。 ]|$)"
-)
-_ANOTHER_IS_DONE = phrase(
-    "[改弄][好完]了[，。 ].*[0-9一二三四五]号|^[0-9]号已[^，。]{2,3}，(?:剩下|其[他余]|另外?)的?[两俩几][个条]"
+    "延[期到]|宽限|[推缓][到几一]|来不及|异议|申诉|撤[回销]|删"  # another step
+    "|措施|办法是|方案|打算|想好了|计划(?![，。])|准备(?![好齐])|责任人|负责|牵头|(?:都|还是)给"  # a plan
+    "|提醒我|[转告][告诉]|带个?话|(?<![已我经])[跟给和][^，。 ]{2,4}[说讲](?:一[声下]|[，：])|催(?:一?下|催)|^[问让叫]"  # an errand
+    "|念念|看看|想问|查一下|发我|是[^，。]+还是|几[本个人份]了|[差欠剩有][啥谁哪什]|啥时候|怎么|了没(?:有|[，。 ]|$)"  # a question
+    "|如果|要是|假如|万一"
 )
 _BY_NUMBER = phrase(
-    "(?<![0-9月十])(?:第?(?P<first>[0-9]{1,3}|[一二三四五六七八九])(?:号(?![楼线]|[上中下]午|晚上|那天)|[个条]问题)|问题(?P<second>[0-9]{1,3})号?)"
+    "(?<![0-9月十])(?:第?(?P<first>[0-9]{1,3}|[一二三四五六七八九])(?:号(?![楼线]|[上中下]午|晚上|那天)|[个条]问题)"
+    "|问题(?P<second>[0-9]{1,3})号?)"
 )
 _FRAME = phrase(
-    f"(?:小助手|你好|麻烦|[请你我先就再]|只是|想|这么|这个情况|[帮给][我忙]|在[^，。：]{{1,12}}(?:[下后里]面|里))*(?:{_ASKS_TO_NOTE}|{_NOT_YET})[吧啊哈呀]?"
-    "|谢谢你?|^(?:嗯|哎|那个|小助手|你好|跟你说一下啊?(?:就是)?)+"
+    "(?:小助手|你好|麻烦|[请你我先就再]|只是|想|这么|这个情况|[帮给][我忙]|在[^，。：]{1,12}(?:[下后里]面|里))*"
+    f"(?:{_AS_PROGRESS}|{_OF_ANY_RECORD}|{_NOT_YET})[吧啊哈呀]?|谢谢你?|^(?:嗯|哎|那个|小助手|你好|跟你说一下啊?(?:就是)?)+"
 )
 _ITS_NUMBER = phrase(f"(?:那个)?{_BY_NUMBER.pattern}(?:的?问题)?(?:那个|那条|这条|的(?=[，：]))?啊?")
 _IS_NO_ANSWER = phrase("算了|不记了|不用了|没事了|[说弄搞]错了|知道了")
 _PAUSES = phrase("[，。：； ]{2,}")
 _MAY_RESEMBLE_IT = frozenset({Intent.SUBMIT_ITEM, Intent.PLAN_ITEM, Intent.ADD_FINDING, Intent.AMEND})
+_NAMES_ANOTHER_RECORD = phrase("补学|自学|谈[心话]了|开[了过][^，。]{0,5}会")
 
 
 def as_progress(
@@ -57,17 +68,13 @@ def as_progress(
 ) -> Reading | None:
     """Of the one problem among `ours` that is named. Unless he `is_free` of cards and questions, only where he says so."""
     words = said.words
-    is_asked_for = bool(_TO_BE_NOTED.search(words) or (is_free and _HOLDS_IT_BACK.search(words)))
-    goes_on = _GOES_ON.search(words) is not None
-    if not (is_asked_for or (is_free and goes_on and _HAS_BEGUN.search(words))) or len(words) > LONGEST:
+    if len(words) > LONGEST or mood.forwarded(words) or _is_something_else(said):
         return None
-    if said.puts_a_question or mood.forwarded(words) or _IS_ANOTHER_MATTER.search(words):
-        return None
-    deeds = {one.intent for one in usual.readings if usual.asked is None} & WRITES
-    is_done = (_IS_DONE.search(words) and not goes_on) or (
-        not is_asked_for and (_WAS_NOT_THEN.search(words) or _ANOTHER_IS_DONE.search(words))
-    )
-    if is_done or (not is_asked_for and deeds - _MAY_RESEMBLE_IT):
+    is_held_back = _HOLDS_IT_BACK.search(words) is not None
+    if _TO_BE_NOTED.search(words) or (is_free and is_held_back):
+        if _ALL_OF_IT_IS_DONE.search(words) and not (is_held_back or _GOES_ON.search(words)):
+            return None
+    elif not (is_free and _is_under_way(words, usual)):
         return None
     named = {str(numbers.small(one["first"] or one["second"])) for one in _BY_NUMBER.finditer(words)}
     known = {one for one in named if one in ours} or {by_words(words)} - {""}
@@ -80,17 +87,27 @@ def as_progress(
 
 def as_the_answer(said: Said, usual: Understanding, asked: Reading) -> Reading | None:
     """To 进展到哪一步了: any words that tell of work."""
-    deeds = {one.intent for one in usual.readings if usual.asked is None} & WRITES
     tells = _HAS_BEGUN.search(said.words) or _GOES_ON.search(said.words)
-    is_another = said.puts_a_question or deeds - _MAY_RESEMBLE_IT or _IS_NO_ANSWER.search(said.words)
-    if (
-        asked.slots.get("what") != PROGRESS
-        or not tells
-        or is_another
-        or _IS_ANOTHER_MATTER.search(said.words)
-    ):
+    is_another = _is_something_else(said) or _is_another_deed(usual) or _IS_NO_ANSWER.search(said.words)
+    if asked.slots.get("what") != PROGRESS or not tells or is_another:
         return None
     return Reading(asked.intent, {**asked.slots, "note": _its_facts(said.words, ())})
+
+
+def _is_something_else(said: Said) -> bool:
+    return said.puts_a_question or _IS_ANOTHER_MATTER.search(said.words) is not None
+
+
+def _is_under_way(words: str, usual: Understanding) -> bool:
+    """Begun, and nothing in the message is done."""
+    is_another = (
+        _SOMETHING_IS_DONE.search(words) or _NAMES_ANOTHER_RECORD.search(words) or _is_another_deed(usual)
+    )
+    return bool(_GOES_ON.search(words) and _HAS_BEGUN.search(words)) and not is_another
+
+
+def _is_another_deed(usual: Understanding) -> bool:
+    return usual.asked is None and any(one.intent in WRITES - _MAY_RESEMBLE_IT for one in usual.readings)
 
 
 def _its_facts(words: str, named: Container[str]) -> str:
