@@ -233,7 +233,6 @@ _STANDS_AT = {
 _CANNOT = {
     "acknowledge": "不用再签收",
     "plan": "现在不能再改整改安排",
-    "progress": "不用再记进展",
     "report": "不用再补充情况",
     "submit": "不用再提交",
     "return": "还没有提交整改，不能退回",

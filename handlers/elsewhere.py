@@ -139,7 +139,7 @@ def forms(message: Message, work: Work) -> Reply:
 @routes.on(Intent.HELP, title="这里没有的事", about="beyond")
 def beyond(message: Message, work: Work) -> Reply:
     """Where the handbook speaks of it, that is the answer."""
-    if message.says(DeedCue.A_SUM_OF_MONEY) and "党费" in message.said:
+    if message.says(DeedCue.A_SUM_OF_MONEY) and message.says(DeedCue.OF_DUES):
         return Reply(wording.NO_SUMS_OF_DUES)
     quoted = quoting.if_asked(message, work)
     if quoted is not None:

@@ -24,7 +24,7 @@ from bot.store.work import Work
 
 routes = Router()
 
-LONGEST = 15
+LONGEST, A_FEW_WORDS = 15, 30
 SHOWN_STEPS, IN_DETAIL, TOLD_IN_FULL = 8, 2, 4
 
 
@@ -232,7 +232,20 @@ def _called(cases: Sequence[Case]) -> list[str]:
 
 def _line(message: Message, case: Case, number: str) -> str:
     item = case.item
-    return f"{number} {item.problem}（{problems.severity(item)}），{_standing(message, case)}{_asked_for(case)}{_whose(message, case)}"
+    more = f"{_asked_for(case)}{_whose(message, case)}{_last_word(message, case)}"
+    return f"{number} {item.problem}（{problems.severity(item)}），{_standing(message, case)}{more}"
+
+
+def _last_word(message: Message, case: Case) -> str:
+    """How far it has come, for those who work at it."""
+    told = [one for one in case.upheld if one.action in (Action.PROGRESS, Action.REPORT, Action.SUBMIT)]
+    is_his = permissions.may_add_evidence(message.sender, case.item.branch, case.responsible, message.today)
+    if not told or not is_his or not case.being_worked_on or told[-1].action is Action.SUBMIT:
+        return ""
+    if told[-1].action is Action.REPORT:
+        return "，已报完成，等书记提交验收"
+    note = told[-1].note
+    return f"。{wording.day(told[-1].at.date())}进展：{note[:A_FEW_WORDS]}{'…' * (len(note) > A_FEW_WORDS)}"
 
 
 def _whose(message: Message, case: Case) -> str:

@@ -1,6 +1,7 @@
 """3号我们打算……: behind the number of one of our problems, such a word begins its measures or its progress, whatever they resemble [decision 235]."""
 
 from collections.abc import Callable
+from dataclasses import replace
 
 from bot.conversation import waiting
 from bot.conversation.for_others import shown_first
@@ -10,7 +11,7 @@ from bot.conversation.while_asked import is_a_fresh_question
 from bot.domain import permissions
 from bot.domain.people import Person
 from bot.language.context.measures_framed import MAY_BE_FRAMED, as_measures
-from bot.language.context.progress import MAY_TELL_IT, as_progress, as_the_answer
+from bot.language.context.progress import MAY_TELL_IT, as_progress, as_the_answer, worded_anew
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.store.work import Work
 
@@ -40,6 +41,12 @@ def as_its_progress(heard: Heard, listener: Listener, work: Work) -> Heard:
     told = as_progress(said, usual, *_ours(by, work), is_free=waits is None)
     if told is None and waits is not None and is_asked:
         told = as_the_answer(said, usual, waiting.waits(waits).readings[0])
+    if (
+        waits is not None
+        and waits.shown
+        and (anew := worded_anew(said, told, waiting.waits(waits).readings[0]))
+    ):
+        return listener.hear(replace(incoming, text=anew), heard.roster)
     case = work.cases.get(told.slots["item"]["number"]) if told else None
     may_tell = case and permissions.may_add_evidence(by, by.branch, case.responsible, incoming.at.date())
     return _on_a_card(told if may_tell else None, heard)

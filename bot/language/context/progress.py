@@ -23,10 +23,10 @@ _UNFINISHED = (
     "[还尚仍暂][没未差欠缺剩空在得有要待需]|[就只][差欠剩缺等]|差(?:一|最后|两)|目前未|余下|剩|另[一两外]|[仍还]是[旧老]"  # what lacks
     "|没(?:[写做弄改补收换贴][完齐]|换|来|到|盖|签成|动静)|不算完"
     "|一小?半|过半|[七八九]成|百分之|[0-9]%|[0-9]/[0-9]|[0-9三四]缺[0-9一二]|部分|初稿|又交来?了?一"  # a part of it
-    "|(?<![更纠改])正在?[^式本好常]|在(?:[做写补催改看办等弄印抄]|路上)|回去[改重]|返工|再签|接着[来弄贴]"  # under way
+    "|(?<![更纠改])正在?[^式本好常]|在(?:[做写补催改看办等弄印抄]|准备|路上)|回去[改重]|返工|再签|接着[来弄贴]"  # under way
     "|(?<![稍用])等(?!了)|卡在|下了?单|发货|说[^，。 ]{2,3}[到还交给](?![了过])"  # what it waits for
 )
-MAY_TELL_IT = phrase(f"{_AS_PROGRESS}|{_UNFINISHED}|{_NOT_YET}")
+MAY_TELL_IT = phrase(f"进[展度]|{_AS_PROGRESS}|{_UNFINISHED}|{_NOT_YET}")
 _TO_BE_NOTED, _HOLDS_IT_BACK, _GOES_ON = phrase(_AS_PROGRESS), phrase(_NOT_YET), phrase(_UNFINISHED)
 _NAMES_IT = phrase(f"(?![汇报说])(?:{_NOTE}){_HOW_FAR}|{_HOW_FAR}：")
 _HAS_BEGUN = phrase(
@@ -43,7 +43,7 @@ _SOMETHING_IS_DONE = phrase(
 """This problem, or another one beside it."""
 _IS_ANOTHER_MATTER = phrase(
     "延[期到]|宽限|[推缓][到几一]|来不及|异议|申诉|撤[回销]|删"  # another step
-    "|措施|办法是|方案|打算|想好了|计划(?![，。])|准备(?![好齐])|责任人|负责|牵头|(?:都|还是)给"  # a plan
+    "|措施|办法是|方案|打算|想好了|计划(?![，。])|(?<!在)准备(?![好齐])|责任人|负责|牵头|(?:都|还是)给"  # a plan
     "|提醒我|[转告][告诉]|带个?话|(?<![已我经])[跟给和][^，。 ]{2,4}[说讲](?:一[声下]|[，：])|催(?:一?下|催)|^[问让叫]"  # an errand
     "|念念|看看|想问|查一下|发我|是[^，。]+还是|几[本个人份]了|[差欠剩有][啥谁哪什]|啥时候|怎么|了没(?:有|[，。 ]|$)"  # a question
     "|如果|要是|假如|万一"
@@ -52,6 +52,11 @@ _BY_NUMBER = phrase(
     "(?<![0-9月十])(?:第?(?P<first>[0-9]{1,3}|[一二三四五六七八九])(?:号(?![楼线]|[上中下]午|晚上|那天)|[个条]问题)"
     "|问题(?P<second>[0-9]{1,3})号?)"
 )
+_LABELLED = phrase(
+    f"{_BY_NUMBER.pattern}(?:的?问题)?(?:{_NOTE})?{_HOW_FAR}[：:] ?(?P<note>(?!.*[0-9]号(?:整改|问题|进展|申请)).{{2,{LONGEST}}})$"
+)
+"""All behind the colon is the note, whatever it speaks of, unless it turns to another problem."""
+_WORDED_ANEW = phrase("进展(?:只写|就写|[改写]成|改为)：?“?(?P<note>[^“”]{2,})”?。?$")
 _FRAME = phrase(
     "(?:小助手|你好|麻烦|[请你我先就再]|只是|想|这么|这个情况|[帮给][我忙]|在[^，。：]{1,12}(?:[下后里]面|里))*"
     f"(?:{_AS_PROGRESS}|{_OF_ANY_RECORD}|{_NOT_YET})[吧啊哈呀]?|谢谢你?|^(?:嗯|哎|那个|小助手|你好|跟你说一下啊?(?:就是)?)+"
@@ -68,6 +73,9 @@ def as_progress(
 ) -> Reading | None:
     """Of the one problem among `ours` that is named. Unless he `is_free` of cards and questions, only where he says so."""
     words = said.words
+    labelled = _LABELLED.search(said.source)
+    if labelled and (number := str(numbers.small(labelled["first"] or labelled["second"]))) in ours:
+        return None if said.puts_a_question else _noted(number, labelled["note"].strip("。“” "))
     if len(words) > LONGEST or mood.forwarded(words) or _is_something_else(said):
         return None
     is_held_back = _HOLDS_IT_BACK.search(words) is not None
@@ -81,7 +89,21 @@ def as_progress(
     note = _its_facts(words, known & named)
     if len(known) != 1 or (len(note) < SHORTEST and not _NAMES_IT.search(words)):
         return None
-    item = {"number": known.pop(), "guessed": True}
+    return _noted(known.pop(), note)
+
+
+def worded_anew(said: Said, told: Reading | None, card: Reading) -> str:
+    """进展只写“……”, or the whole once more: as a change of the card that waits for the same problem."""
+    if card.slots.get("what") != PROGRESS:
+        return ""
+    anew = _WORDED_ANEW.search(said.words)
+    is_of_it = told is not None and told.slots["item"]["number"] == str(card.slots.get("item"))
+    note = anew["note"] if anew else told.slots.get("note") if told and is_of_it else ""
+    return f"内容改成“{note}”" if note else ""
+
+
+def _noted(number: str, note: str) -> Reading:
+    item = {"number": number, "guessed": True}
     return reading(Intent.PLAN_ITEM, what=PROGRESS, item=item, note=note if len(note) > 1 else None)
 
 

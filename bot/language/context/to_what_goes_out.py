@@ -29,6 +29,7 @@ _WAS_NO_WORD_FOR_HIM = phrase(
     f"(?:不对|错了|[哎哦，。 ])*我?不是(?:[要让叫]你?)?(?:[给跟](?:{NAME}|[他她])(?:[捎带传]个?话|说)|转告(?:{NAME}|[他她])?)[的啊]?[，。 ]+"
     "我?就?是(?P<rest>我?(?:自己)?[要想](?:登记|请假|[记报补]).{2,})"
 )
+_IS_NO_WORD_AT_ALL = phrase(f"不是要?转告(?:{NAME}|[他她])?[，。 ]+(?:取消|算了){_END}")
 _TO_OTHERS = phrase(
     f"(?:不[用要]发?(?:全体|大家)，只?[发要]|(?:对象)?改成(?:通知|发给?)?)(?P<them>支委|党?小?组长|预备党员)(?:就行)?{_END}"
 )
@@ -46,6 +47,8 @@ def in_plain_words(said: Said, card: Reading, *, speaks_of_one: bool) -> str:
         return f"只发{others['them']}" if others else YES if is_a_yes else ""
     if _DO_TELL.fullmatch(said.words):
         return YES
+    if _IS_NO_WORD_AT_ALL.fullmatch(said.text):
+        return NO
     if his_own := _WAS_NO_WORD_FOR_HIM.fullmatch(said.text):
         return f"{NO}。另外，{said.marks.plain(his_own['rest'])}"
     another = said.known() if _ANOTHER_ONE.fullmatch(said.text) else []

@@ -83,3 +83,4 @@ class DeedCue(Shade):
     RETIRED = "退休|离休|养老金"
     A_SUM_OF_MONEY = "(?:收[了到]|[一总]共|合计|加起来)[^，。]{0,4}多少[钱元块]|总金?额|党费的?金额"
     STUDIED_BESIDES = "(?:还|又|另外)[刷看学读听]了|学习强国"
+    OF_DUES = "党费"
