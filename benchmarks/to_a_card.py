@@ -34,7 +34,7 @@ def outcome(card: str, receipt: str, answer: str) -> str:
 
 def run(work: Work) -> None:
     court = Court(work)
-    print(f"{'':8}{'':8}{'wanted':>9}" + "".join(f"{one:>9}" for one in OUTCOMES))
+    print(f"{'':12}{'':8}{'wanted':>9}" + "".join(f"{one:>9}" for one in OUTCOMES))
     for file in sorted((UNSEEN / "to-a-card").glob("*.tsv")):
         lines = [line.split("\t") for line in file.read_text(encoding="utf-8").splitlines()]
         usual = {
@@ -45,7 +45,9 @@ def run(work: Work) -> None:
             for who, first, kind, words in lines
         )
         for kind, wanted in WANTED.items():
-            print(f"{file.stem:8}{kind:8}{wanted:>9}" + "".join(f"{counts[kind, one]:9}" for one in OUTCOMES))
+            print(
+                f"{file.stem:12}{kind:8}{wanted:>9}" + "".join(f"{counts[kind, one]:9}" for one in OUTCOMES)
+            )
 
 
 if __name__ == "__main__":

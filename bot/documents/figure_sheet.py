@@ -59,7 +59,9 @@ def make(figure: Headed, times: Sequence[Counting]) -> Document | None:
         for at, (label, row) in enumerate(zip(labels, values, strict=True), 1)
     ]
     wanted = _wanted(of)
-    listing = Listing("统计表", columns, rows, wanted, title=f"{figure.whose}{figure.name}统计表")
+    listing = Listing(
+        "统计表", columns, rows, wanted, title=f"{figure.whose}{figure.name}统计表", size=10, least=20
+    )
     return Document(f"{figure.whose}_{figure.name}_{wanted.time.removesuffix('年')}.xlsx", workbook(listing))
 
 
