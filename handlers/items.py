@@ -238,14 +238,13 @@ def _line(message: Message, case: Case, number: str) -> str:
 
 def _last_word(message: Message, case: Case) -> str:
     """How far it has come, for those who work at it."""
-    told = [one for one in case.upheld if one.action in (Action.PROGRESS, Action.REPORT, Action.SUBMIT)]
+    last = case.last_word
     is_his = permissions.may_add_evidence(message.sender, case.item.branch, case.responsible, message.today)
-    if not told or not is_his or not case.being_worked_on or told[-1].action is Action.SUBMIT:
+    if last is None or not is_his:
         return ""
-    if told[-1].action is Action.REPORT:
+    if last.action is Action.REPORT:
         return "，已报完成，等书记提交验收"
-    note = told[-1].note
-    return f"。{wording.day(told[-1].at.date())}进展：{note[:A_FEW_WORDS]}{'…' * (len(note) > A_FEW_WORDS)}"
+    return f"。{wording.day(last.at.date())}进展：{last.note[:A_FEW_WORDS]}{'…' * (len(last.note) > A_FEW_WORDS)}"
 
 
 def _whose(message: Message, case: Case) -> str:

@@ -60,9 +60,8 @@ def _note(case: Case, actions: Collection[Action]) -> str:
 
 def _how_far(case: Case) -> str:
     """What was handed in; while the branch works at it, its last word of it, with its day."""
-    told = [one for one in case.upheld if one.action in (Action.PROGRESS, Action.SUBMIT, Action.REPORT)]
-    if told and told[-1].action is Action.PROGRESS and case.being_worked_on:
-        return f"{wording.day(told[-1].at.date())}进展：{told[-1].note}"
+    if (last := case.last_word) and last.action is Action.PROGRESS:
+        return f"{wording.day(last.at.date())}进展：{last.note}"
     return _note(case, {Action.SUBMIT, Action.REPORT})
 
 
