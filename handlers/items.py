@@ -238,7 +238,7 @@ def _line(message: Message, case: Case, number: str) -> str:
 
 def _last_word(message: Message, case: Case) -> str:
     """How far it has come, for those who work at it."""
-    last = case.last_word
+    last = problems.last_word(case)
     is_his = permissions.may_add_evidence(message.sender, case.item.branch, case.responsible, message.today)
     if last is None or not is_his:
         return ""

@@ -11,7 +11,7 @@ from bot import wording
 from bot.affairs.house import House
 from bot.chat import Reply
 from bot.domain import permissions
-from bot.domain.case import Action, Case, Instruction, take
+from bot.domain.case import Action, Case, Instruction, Step, take
 from bot.domain.people import Office, Person, Role, Roster
 from bot.domain.permissions import OVERSEEING
 from bot.domain.rectification import SEVERITY_NAMES, Item
@@ -276,6 +276,12 @@ def label(item: Item) -> str:
 def last_done(case: Case) -> str:
     """3号“9月支委会记录缺请假人员”的提交整改"""
     return f"{label(case.item)}的{STEP_NAMES[case.steps[-1].action]}"
+
+
+def last_word(case: Case) -> Step | None:
+    """The last note of progress or report, while the branch works at it and has handed nothing in since."""
+    told = [one for one in case.upheld if one.action in (Action.PROGRESS, Action.REPORT, Action.SUBMIT)]
+    return told[-1] if told and case.being_worked_on and told[-1].action is not Action.SUBMIT else None
 
 
 def severity(item: Item) -> str:

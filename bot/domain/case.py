@@ -156,14 +156,6 @@ class Case:
         return None
 
     @property
-    def last_word(self) -> Step | None:
-        """The last note of progress or report, while the branch works at it and has handed nothing in since."""
-        told = [
-            step for step in self.upheld if step.action in (Action.PROGRESS, Action.REPORT, Action.SUBMIT)
-        ]
-        return told[-1] if told and self.being_worked_on and told[-1].action is not Action.SUBMIT else None
-
-    @property
     def request(self) -> Step | None:
         """The extension that waits for a decision."""
         return self._last(Action.ASK_EXTENSION) if self.stage is Stage.EXTENSION_PENDING else None

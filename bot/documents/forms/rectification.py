@@ -60,7 +60,7 @@ def _note(case: Case, actions: Collection[Action]) -> str:
 
 def _how_far(case: Case) -> str:
     """What was handed in; while the branch works at it, its last word of it, with its day."""
-    if (last := case.last_word) and last.action is Action.PROGRESS:
+    if (last := problems.last_word(case)) and last.action is Action.PROGRESS:
         return f"{wording.day(last.at.date())}进展：{last.note}"
     return _note(case, {Action.SUBMIT, Action.REPORT})
 
