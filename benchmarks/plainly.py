@@ -3,7 +3,8 @@
 python -m benchmarks.plainly [--misses] [collection.tsv …]
 
 A line is the speaker, the message (after ‖ one that goes on from it) and its plain sentences. Every card gets its yes.
-Compared is what was written and who is told, without the free words; of a question, the first two facts of its answer.
+Compared is what was written and who is told, without the free words; of a question, the first two facts of its answer;
+of a file or a comparison, its first two lines.
 Lines whose plain sentences lead nowhere tell nothing, and are left out.
 """
 
@@ -60,6 +61,7 @@ _FREE_WORDS = ("SELECT note FROM item_steps", "SELECT topic FROM study_entries",
 _AGENDAS = "SELECT topic, more_topics, points, resolutions FROM activities WHERE held_on > '2026-11-15'"
 _LEFT_OPEN = re.compile("没有?(?:听懂|听明白|把握|登记|另外登记|找到|看出|发出|办)|不知道|请问|只登记了|吗？")
 _FACT = re.compile(r"第.{1,3}党支部|[\d.]+[分项个次人件月]")
+_IS_COUNTED = re.compile("按(?:已登记的|名册)算[^：]*。$")
 
 Rows = Counter[tuple[object, ...]]
 
@@ -156,8 +158,7 @@ class Court:
                 answers.append(self._says(name, one))
                 at_once += (now := self._rows()) - rows
                 if now == rows and not _is_a_card(answers[-1]):
-                    first = answers[-1].text.partition("\n")[0]
-                    told += _FACT.findall(first)[:2] or [first]
+                    told += _what_it_tells(answers[-1])
                 for _ in range(MOST_CARDS):
                     if _is_a_card(answers[-1]):
                         answers.append(self._says(name, YES))
@@ -229,6 +230,13 @@ class Court:
             for row in self._work.connection.execute(sql(f"SELECT {columns} FROM {table}"))
             if {"revoked", "expired"}.isdisjoint(row)
         )
+
+
+def _what_it_tells(reply: Reply) -> list[str]:
+    lines = reply.text.split("\n")
+    if reply.document is not None or _IS_COUNTED.search(lines[-1]):
+        return lines[:2]
+    return _FACT.findall(lines[0])[:2] or lines[:1]
 
 
 def _is_a_card(reply: Reply) -> bool:

@@ -5,7 +5,7 @@ from datetime import date
 
 from bot import wording
 from bot.affairs import checkin_codes
-from bot.affairs.exports import WantedDocument, next_session
+from bot.affairs.exports import OnlyProblems, WantedDocument, next_session
 from bot.chat import Document, Picture, Reply
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import day_of, event_of, period_of
@@ -15,7 +15,9 @@ from bot.documents.forms import FORMS
 from bot.domain.people import Role
 from bot.domain.refusal import NoSession, NotAllowed, NothingHeld
 from bot.language.exactly.own_file import OWN_FILE
+from bot.language.figures.columns import OF_A_FORM
 from bot.language.intents import Intent
+from bot.language.marking.problem_cues import ProblemCue
 from bot.store.work import Work
 
 routes = Router()
@@ -25,6 +27,11 @@ OF_A_MEETING = frozenset({"sign_in", "minutes"})
 OF_PROBLEMS = frozenset({"findings", "rectification"})
 OF_THE_DUTY_REPORT = frozenset({"duty_report", "ballot"})
 OF_A_RATING = frozenset({"stars", "score_sheet", "application"})
+_ONLY = {
+    OnlyProblems.OPEN: ProblemCue.THE_OPEN_ONES,
+    OnlyProblems.OVERDUE: ProblemCue.THE_OVERDUE_ONES,
+    OnlyProblems.CLOSED: ProblemCue.THE_CLOSED_ONES,
+}
 
 
 @routes.on(
@@ -43,7 +50,7 @@ def send_document(message: Message, work: Work) -> Reply:
         name = "sign_in"  # the sheet that is signed there
     if name not in FORMS:
         return Reply(_these())
-    wanted = _wanted(message, work, name)
+    wanted = replace(_wanted(message, work, name), only=_only(message, name))
     try:
         documents = export(work, message.house, name, wanted)
     except (NothingHeld, NoSession):
@@ -60,9 +67,10 @@ def send_document(message: Message, work: Work) -> Reply:
         if wanted.event and name in OF_A_MEETING and wanted.first < wanted.last
         else ""
     )
-    what = f"{wanted.time}{kind}{FORMS[name].title}"
+    what = f"{wanted.time}{kind}{wanted.titled(FORMS[name].title)}"
     whose = documents[0].name.partition("_")[0] if len(documents) == 1 else WHOLE
-    return Reply(_sent(f"{whose}{what}", documents), document=as_one(documents, f"{whose}{what}"))
+    hint = "\n要各支部放在一张表上，请说“汇总成一张表”。" * (len(documents) > 1 and name in OF_A_FORM)
+    return Reply(_sent(f"{whose}{what}", documents) + hint, document=as_one(documents, f"{whose}{what}"))
 
 
 @routes.on(Intent.QUERY_OWN, title="导出我的记录", reads=True, about=OWN_FILE, in_group="表格已私信您。")
@@ -121,6 +129,14 @@ def _wanted(message: Message, work: Work, name: str) -> WantedDocument:
     if name in OF_PROBLEMS:
         return WantedDocument.of(house, by, today, branch=wanted.branch, year=_found_last(work, today))
     return wanted
+
+
+def _only(message: Message, name: str) -> OnlyProblems:
+    """All of them, unless one kind is named."""
+    such = [one for one, cue in _ONLY.items() if name in OF_PROBLEMS and message.says(cue)]
+    if OnlyProblems.OVERDUE in such and OnlyProblems.CLOSED not in such:
+        return OnlyProblems.OVERDUE  # 到期没改的
+    return such[0] if len(such) == 1 else OnlyProblems.ALL
 
 
 def _found_last(work: Work, today: date) -> int:

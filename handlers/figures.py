@@ -7,18 +7,18 @@ from fractions import Fraction
 
 from bot import wording
 from bot.affairs import ranking
+from bot.affairs.figure_names import FigureName
 from bot.affairs.figures import Counting, may_compare
 from bot.chat import Reply
 from bot.conversation import in_doubt, last_year
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import period_of
 from bot.domain import figures, permissions
-from bot.domain.activity import EVENT_NAMES, Event
-from bot.domain.figures import Across, End, Quantity, from_its_end
+from bot.domain.activity import Event
+from bot.domain.figures import Across, End, Quantity, Tallied, from_its_end
 from bot.domain.measures.outcome import rounded
 from bot.domain.refusal import NotAllowed
 from bot.language.figures.question import FIGURES, rises
-from bot.language.figures.sheet import AS_A_SHEET
 from bot.language.figures.words import UNKNOWN
 from bot.language.intents import Intent, Slots
 from bot.store.work import Work
@@ -27,31 +27,6 @@ routes = Router()
 
 ROOM = 1600
 """Bytes for the rows."""
-_CALLED = {
-    Quantity.TURNOUT: ("到会率", "%"),
-    Quantity.STUDY_RATE: ("参学率", "%"),
-    Quantity.LEAVE_RATE: ("请假率", "%"),
-    Quantity.CAME: ("实到", "人次"),
-    Quantity.LEAVE: ("请假", "人次"),
-    Quantity.ABSENT: ("无故缺席", "人次"),
-    Quantity.AWAY: ("请假和缺席", "人次"),
-    Quantity.IN_A_ROW: ("连续请假或缺席", "次"),
-    Quantity.HELD: ("次数", "次"),
-    Quantity.HOURS: ("集中学习", "学时"),
-    Quantity.SERVICES: ("志愿服务", "次"),
-    Quantity.SERVED: ("参加志愿服务", "人次"),
-    Quantity.SERVICE_HOURS: ("志愿服务时长", "小时"),
-    Quantity.TALKED: ("谈心谈话覆盖率", "%"),
-    Quantity.MEMBERS: ("党员", "人"),
-    Quantity.PROBATIONARY: ("预备党员", "人"),
-    Quantity.POINTS: ("综合分（最高可达）", "分"),
-    Quantity.LOST: ("扣分", "分"),
-    Quantity.FOUND: ("查出问题", "项"),
-    Quantity.OPEN: ("查出的问题未销号", "项"),
-    Quantity.OVERDUE: ("查出的问题逾期", "项"),
-    Quantity.CLOSED: ("查出的问题已销号", "项"),
-    Quantity.CLOSED_RATE: ("整改完成率", "%"),
-}
 _ROWS = {
     Across.NOTHING: "",
     Across.BRANCH: "个支部",
@@ -75,7 +50,9 @@ _ONLY_HIS_OWN = "支部之间的比较，机关党委才能看。本支部的是
     in_group=wording.IN_PRIVATE,
 )
 def compared(message: Message, work: Work) -> Reply:
-    counting, slots = _as_asked(message, work), message.slots
+    slots = message.slots
+    events = tuple(map(Event, slots.get("events", ())))
+    counting = as_asked(message, Tallied(Quantity(slots["figure"]), events, "per_head" in slots), work)
     lead = [in_doubt.NOT_SURE] * (UNKNOWN in slots)
     by, today = message.sender, message.today
     if not may_compare(by, counting.figure):
@@ -93,20 +70,15 @@ def compared(message: Message, work: Work) -> Reply:
         stars = ranking.side_by_side(work, message.house, by, counting.first.year, today)
         if isinstance(stars, ranking.Awarded):
             return ranking.answer(stars, None)
-    table, days = FigureTable(counting, slots, today), period_of(message, "against")
+    table, days = FigureTable(counting, slots), period_of(message, "against")
     earlier = replace(counting, first=days[0], last=days[1]) if days else None
-    if AS_A_SHEET in slots:
-        if not permissions.may_export(by, by.branch, today) and not may_compare(by, counting.figure):
-            raise NotAllowed("支部书记、副书记或机关党委")
-        if sheet := table.as_a_sheet(earlier):
-            return sheet
     return Reply("\n".join(filter(None, [*lead, *(table.against(earlier) if earlier else table.lines())])))
 
 
-def _as_asked(message: Message, work: Work) -> Counting:
+def as_asked(message: Message, what: Tallied, work: Work) -> Counting:
     """Of this year, where no time is said; in January of the one that is being rated."""
     slots, by, today = message.slots, message.sender, message.today
-    figure, across = Quantity(slots["figure"]), Across(slots["across"])
+    figure, across = what.figure, Across(slots["across"])
     year = today.year - (
         today.month == 1 and figure not in figures.OF_THE_ROSTER and last_year.is_open(message, work)
     )
@@ -119,31 +91,27 @@ def _as_asked(message: Message, work: Work) -> Counting:
         first, last = date.min, today
     everybody = [one.name for one in message.roster.branches] if may_compare(by, figure) else [by.branch]
     branches = everybody if across is Across.BRANCH else slots.get("branches", everybody)
-    events = [Event(one) for one in slots.get("events", ())]
-    return Counting(
-        work, message.house, by, figure, across, branches, first, last, events, "per_head" in slots
-    )
+    return Counting(work, message.house, by, figure, across, branches, first, last, what.events, what.per_head)
 
 
 @dataclass(frozen=True, slots=True)
 class FigureTable:
     of: Counting
     wanted: Slots
-    today: date
 
     def lines(self) -> list[str]:
-        rows, head = self.of.rows(), f"{self._whose}{self._when(self.of)}{self._name}"
+        rows, head = self.of.rows(), f"{self._its.whose}{self._its.when}{self._its.name}"
         values = {label: one.value for label, one in rows.items()}
         if not rows:
             return [f"{head}：没有登记。"]
         if self.of.across is Across.NOTHING:
-            return [f"{head}：{self._amount(values[''])}。", self._basis]
+            return [f"{head}：{self._amount(values[''])}。", self._its.basis]
         mean = figures.mean(rows.values())
         in_all = f"{len(rows)}{_ROWS[self.of.across]}平均{self._amount(mean)}。"
         if self.wanted.keys() & {"mean", "ends", "limits", "order"} == {"mean"} and not self._named:
-            return [f"{head}：{in_all}", self._left_out(values) + self._basis]
+            return [f"{head}：{in_all}", self._left_out(values) + self._its.basis]
         has_a_mean = len(rows) > 1 and self.of.across not in (Across.PERSON, Across.KIND)
-        return [*self._picked(head, values, mean), in_all * has_a_mean + self._left_out(values) + self._basis]
+        return [*self._picked(head, values, mean), in_all * has_a_mean + self._left_out(values) + self._its.basis]
 
     def _picked(self, head: str, values: Mapping[str, Fraction], mean: Fraction) -> list[str]:
         told = {label: self._amount(value) for label, value in values.items()}
@@ -155,12 +123,12 @@ class FigureTable:
                 limit = Fraction(bound) / scale if bound else mean
                 values = {label: one for label, one in values.items() if figures.BEYOND[kind](one, limit)}
                 told |= {  # 89.96% is not said to be 90%
-                    label: wording.number(rounded(one * scale)) + self._unit
+                    label: wording.number(rounded(one * scale)) + self._its.unit
                     for label, one in values.items()
-                    if self._as_shown(one) == limit
+                    if self._its.as_shown(one) == limit
                 }
             head += "、".join(
-                _LIMITS[kind] + (one + self._unit if one else "平均数") for kind, one in limits.items()
+                _LIMITS[kind] + (one + self._its.unit if one else "平均数") for kind, one in limits.items()
             )
             end = End.LOW if rises(self.wanted) else End.HIGH
             return self._so_many(head, self._in_order(values, end), told)
@@ -178,23 +146,23 @@ class FigureTable:
 
     def against(self, earlier: Counting) -> list[str]:
         now, then = self.of.rows(), earlier.rows() if earlier.was_kept else {}
-        head = f"{self._whose}{'的' * bool(self._whose)}{self._name}，{self._when(self.of)}比{self._when(earlier)}"
+        head = f"{self._its.whose}{'的' * bool(self._its.whose)}{self._its.name}，{self._its.when}比{FigureName(earlier).when}"
         changes = {
-            label: self._as_shown(one.value) - self._as_shown(then[label].value)
+            label: self._its.as_shown(one.value) - self._its.as_shown(then[label].value)
             for label, one in now.items()
             if label in then and label in (self._named or [label])
         }
         if not changes:
             without, other = (earlier, self.of) if now else (self.of, earlier)
             plainly = replace(self, of=other, wanted={"branches": self._named, "mean": True})
-            return [f"{self._when(without)}在这里没有完整的登记，比不了。", *plainly.lines()]
+            return [f"{FigureName(without).when}在这里没有完整的登记，比不了。", *plainly.lines()]
         told = {
             label: f"{self._amount(then[label].value)} → {self._amount(now[label].value)}，{self._change(by)}"
             for label, by in changes.items()
         }
         if self.of.across is Across.NOTHING:
-            return [f"{head}：{told['']}。", self._basis]
-        foot = ("" if self._named else self._left_out(changes)) + self._basis
+            return [f"{head}：{told['']}。", self._its.basis]
+        foot = ("" if self._named else self._left_out(changes)) + self._its.basis
         if "way" not in self.wanted or self._named:
             return [f"{head}：", *_fitting(self._in_order(changes, End.HIGH), told), foot]
         way = End(self.wanted["way"]).of(self.of.figure)
@@ -205,17 +173,6 @@ class FigureTable:
         )
         picked = from_its_end(such, end, self.wanted.get("many", 1) if self._ends else None)
         return [*self._so_many(head, picked, told), foot]
-
-    def as_a_sheet(self, earlier: Counting | None) -> Reply | None:
-        """Every row, in the order of the roster or of time; None where nothing is on record."""
-        from bot.documents import figure_sheet  # brings xlsxwriter along, which a start can do without
-
-        of, times = self.of, [*([earlier] if earlier and earlier.was_kept else []), self.of]
-        whose = self._whose or "各支部"
-        head = f"{whose}{self._when(of)}{self._name}"
-        figure = figure_sheet.Headed(whose, self._name, self._unit, self._basis, self._as_shown)
-        made = figure_sheet.make(figure, times)
-        return Reply(f"{head}统计表，请查收文件。\n{self._basis}", document=made) if made else None
 
     def _so_many(self, head: str, labels: Sequence[str], told: Mapping[str, str]) -> list[str]:
         if not labels:
@@ -230,11 +187,15 @@ class FigureTable:
 
     def _among_all(self, label: str, values: Mapping[str, Fraction], mean: Fraction) -> str:
         if label not in values:
-            return self._why_not
+            return self._its.why_no_row
         its, everybody = values[label], list(values.values())
         place = f"{'并列' * (everybody.count(its) > 1)}第{1 + sum(one > its for one in everybody)}"
         beside = "与平均持平" if its == mean else f"{self._word(End.HIGH if its > mean else End.LOW)}于平均"
         return f"{self._amount(its)}，从{self._word(End.HIGH)}到{self._word(End.LOW)}排{place}，{beside}"
+
+    @property
+    def _its(self) -> FigureName:
+        return FigureName(self.of)
 
     @property
     def _named(self) -> Sequence[str]:
@@ -244,80 +205,22 @@ class FigureTable:
     def _ends(self) -> list[End]:
         return list(dict.fromkeys(End(one).of(self.of.figure) for one in self.wanted.get("ends", ())))
 
-    @property
-    def _whose(self) -> str:
-        of = self.of
-        if of.across is Across.BRANCH:
-            return ""
-        if len(of.branches) == len(of.work.people.roster().branches) > 1:
-            return "全部支部"
-        reads_all = permissions.may_rank(of.by) or of.by.on_committee(self.today)
-        group = wording.group_name(of.by.group) if of.by.group and of.by_name and not reads_all else ""
-        return wording.listed(of.branches) + group
-
-    def _when(self, of: Counting) -> str:
-        if of.first == date.min or (of.figure in figures.OF_THE_ROSTER and of.last >= self.today):
-            return ""
-        told = wording.stretch(of.first, of.last)
-        return (
-            told if told[:4].isdecimal() or of.first.year == self.today.year else f"{of.first.year}年{told}"
-        )
-
-    @property
-    def _name(self) -> str:
-        of = self.of
-        events = wording.listed(EVENT_NAMES[one] for one in of.events) or "会议和学习" * (
-            of.figure is Quantity.HELD
-        )
-        events = "三会一课" if tuple(of.events) == figures.THREE_AND_ONE else events
-        each = (of.per_head or of.figure is Quantity.HOURS) and of.across is not Across.PERSON
-        return f"{events}{'人均' * each}{_CALLED[of.figure][0]}"
-
-    @property
-    def _unit(self) -> str:
-        unit = _CALLED[self.of.figure][1]
-        if self.of.across is Across.PERSON or self.of.per_head:
-            return unit.replace("人次", "次")
-        return unit.replace("人次", "人") if self.of.across is Across.MEETING else unit
-
     def _word(self, end: End) -> str:
         return ("高低" if self.of.figure in {*figures.RATES, Quantity.POINTS} else "多少")[end is End.LOW]
 
-    def _as_shown(self, value: Fraction) -> Fraction:
-        """A difference is that of the two numbers before it."""
-        scale = Fraction(10) if self._unit == "%" else Fraction(1, 1 if self._unit == "分" else 10)
-        return Fraction(rounded(value * scale)) / scale
-
     def _number(self, value: Fraction) -> str:
-        return wording.number(rounded(self._as_shown(value) * (100 if self._unit == "%" else 1)))
+        return wording.number(rounded(self._its.as_shown(value) * (100 if self._its.unit == "%" else 1)))
 
     def _amount(self, value: Fraction) -> str:
-        return self._number(value) + self._unit
+        return self._number(value) + self._its.unit
 
     def _change(self, by: Fraction) -> str:
-        unit = self._unit.replace("%", "个百分点")
+        unit = self._its.unit.replace("%", "个百分点")
         return f"{self._word(End.HIGH if by > 0 else End.LOW)}{self._number(abs(by))}{unit}" if by else "持平"
 
     def _left_out(self, rows: Mapping[str, Fraction]) -> str:
         many = len(self.of.branches) - len(rows) if self.of.across is Across.BRANCH else 0
-        return f"另有{many}个支部{self._why_not}。" if many else ""
-
-    @property
-    def _why_not(self) -> str:
-        return {Quantity.CLOSED_RATE: "没有查出问题", Quantity.HELD: "不涉及"}.get(self.of.figure, "没有登记")
-
-    @property
-    def _basis(self) -> str:
-        of = self.of
-        if of.figure in figures.OF_POINTS:
-            return wording.DISCLAIMER
-        notes = {
-            "按名册算" if of.figure in figures.OF_THE_ROSTER else "按已登记的算": True,
-            "含补学" if of.with_made_up else "不含补学": of.figure in (Quantity.TURNOUT, Quantity.STUDY_RATE),
-            "只算记了姓名的": of.figure in (Quantity.LEAVE, Quantity.LEAVE_RATE, Quantity.ABSENT),
-            f"截至{wording.day(self.today)}": of.last >= self.today,
-        }
-        return "，".join(note for note, holds in notes.items() if holds) + "。"
+        return f"另有{many}个支部{self._its.why_no_row}。" if many else ""
 
 
 def _fitting(labels: Sequence[str], told: Mapping[str, str], room: int = ROOM) -> list[str]:

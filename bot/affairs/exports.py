@@ -27,9 +27,21 @@ class Readership(StrEnum):
     ORGAN = "organ"  # those who oversee all branches alone
 
 
+class OnlyProblems(StrEnum):
+    """By what it is called on the list."""
+
+    ALL = ""
+    OPEN = "未销号"
+    OVERDUE = "逾期"
+    CLOSED = "已销号"
+
+
 @dataclass(frozen=True, slots=True)
 class WantedDocument:
-    """Of which branch (without one: of all those of the `organ`), of which days, and for whom. `event` names one kind of meeting."""
+    """Of which branch (without one: of all those of the `organ`), of which days, and for whom.
+
+    `event` names one kind of meeting, `only` some of the problems.
+    """
 
     by: Person
     organ: str
@@ -38,6 +50,7 @@ class WantedDocument:
     today: date
     branch: str = ""
     event: Event | None = None
+    only: OnlyProblems = OnlyProblems.ALL
 
     @classmethod
     def of(
@@ -85,6 +98,10 @@ class WantedDocument:
                 if (period.first, period.last) == (self.first, self.last):
                     return year if kind == "year" else f"{year}{period.name}"
         return f"{wording.full_day(self.first)}至{wording.day(self.last)}"
+
+    def titled(self, title: str) -> str:
+        """A part of a list is not taken for all of it."""
+        return title + f"（{self.only}）" * bool(self.only)
 
     def __contains__(self, day: date) -> bool:
         return self.first <= day <= self.last

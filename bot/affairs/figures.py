@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from fractions import Fraction
 from itertools import groupby
@@ -17,14 +17,14 @@ from bot.domain.activity import COUNTED, EVENT_NAMES, Activity, Event
 from bot.domain.case import Stage
 from bot.domain.facts import Session, existed
 from bot.domain.figures import Across, Quantity, Summed
-from bot.domain.ledger import Service, ServiceKind
+from bot.domain.ledger import Dues, Service, ServiceKind
 from bot.domain.measures.outcome import periods
 from bot.domain.measures.study_hours import hours_of_each
 from bot.domain.people import Person, Status
 from bot.store.work import Work
 from bot.store.year import held_sessions, trainings_of
 
-A_MONTH = timedelta(days=31)
+A_MONTH, A_MONTH_AT_LEAST = timedelta(days=31), timedelta(days=27)
 
 
 class Contribution(NamedTuple):
@@ -55,6 +55,8 @@ class Counting:
     last: date
     events: Sequence[Event] = ()
     per_head: bool = False
+    read: dict[object, dict[str, list[Session]]] = field(default_factory=dict, compare=False)
+    """The sessions, which those that are made from it with `replace` need not read again."""
 
     @property
     def by_name(self) -> bool:
@@ -133,7 +135,9 @@ class Counting:
             (figures.OF_PROBLEMS, self._of_problems),
             (figures.OF_THE_ROSTER, self._of_the_roster),
             (figures.OF_POINTS, self._of_points),
+            ({Quantity.TALKS}, self._of_talks_held),
             ({Quantity.TALKED}, self._of_talks),
+            ({Quantity.DUES}, self._of_dues),
         )
         return next(source(branches) for such, source in sources if self.figure in such)
 
@@ -152,7 +156,10 @@ class Counting:
         ]
 
     def _sessions(self, branches: Sequence[str]) -> dict[str, list[Session]]:
-        return held_sessions(self.work, branches, self.first, self._until, self.house.standard)
+        key = (frozenset(branches), self.first, self._until)
+        if key not in self.read:
+            self.read[key] = held_sessions(self.work, branches, self.first, self._until, self.house.standard)
+        return {one: self.read[key][one] for one in branches if one in self.read[key]}
 
     def _of_meetings(self, branches: Sequence[str]) -> Iterator[Contribution]:
         events = self.events or (
@@ -264,3 +271,19 @@ class Counting:
         for facts in years(self.work, self.house, self.first.year, self.work.today, such):
             if (talks := lacking.talks(facts)) is not None and talks.asked:
                 yield Contribution(facts.branch.name, Summed(talks.asked - len(talks.open), talks.asked))
+
+    def _of_talks_held(self, branches: Sequence[str]) -> Iterator[Contribution]:
+        for branch in branches:
+            yield Contribution(branch, Summed(len(self.work.studies.talks(branch, self.first, self._until))))
+
+    def _of_dues(self, branches: Sequence[str]) -> Iterator[Contribution]:
+        first = self.first.replace(day=1)
+        complete = {
+            (one.branch, one.month)
+            for one in self.work.ledger.find(Dues)
+            if one.complete and first <= one.month <= self._until
+        }
+        roster = self.work.people.roster()
+        for branch in branches:
+            its = [month for whose, month in complete if whose == branch]
+            yield Contribution(branch, Summed(sum(existed(roster.branch(branch), one + A_MONTH_AT_LEAST) for one in its)))

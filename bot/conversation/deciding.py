@@ -11,6 +11,7 @@ from bot.affairs import decisions, extensions, leave_requests, problems
 from bot.affairs.decisions import Matter, ToDecide
 from bot.conversation import problem_named
 from bot.conversation.card_of_a_step import number_on
+from bot.conversation.problem_named import branches_called
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import before_his_eyes
 from bot.conversation.which_problem import likest, people_named, pointed_at, short
@@ -351,7 +352,7 @@ def named_by(message: Message, said: Said, waiting: Sequence[ToDecide]) -> list[
     by_number = _by_number(said, waiting)
     if by_number:
         return by_number
-    branches = _branches(message, said)
+    branches = _branches(message, said) or set(branches_called(message, said, [one.case for one in waiting]))
     of_branches = [one for one in waiting if one.case.item.branch in branches]
     alike = likest(said.words, [one.case for one in of_branches or waiting])
     return [one for one in of_branches or waiting if one.case in alike] or of_branches

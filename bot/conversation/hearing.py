@@ -50,7 +50,7 @@ from bot.language.context.worries import may_be_of_his_matter, worry
 from bot.language.context.would_you import as_a_plain_order
 from bot.language.exactly import put_off
 from bot.language.exactly.gists import has_gist
-from bot.language.figures import question, sheet
+from bot.language.figures import asking as figures
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.lists.fragments import fragment
 from bot.language.marking.cues import Cue
@@ -229,13 +229,12 @@ class Listener:
                 leaves_something_out(said) or is_read_as_another(said, sense.understanding)
             )
             sense = replace(sense, is_partial=not is_whole)
-        if incoming.tap is not None or not question.may_ask(speaker, text):
+        if incoming.tap is not None or not figures.may_ask(speaker, text):
             return sense
         said = reader.marked(text, speaker, incoming.at)
-        as_a_sheet = sheet.by_itself(said)
-        if (compares := as_a_sheet or question.asked(said, sense.understanding)) is not None:
+        if (compares := figures.asked(said, sense.understanding)) is not None:
             sense = Sense(Understanding((compares,)), only_asks=not incoming.address.chat)
-        return replace(sense, may_compare=question.may_go_on(said) or sheet.wants_one(said))
+        return replace(sense, may_compare=figures.may_go_on(said))
 
     def _of_the_rulebook(
         self, incoming: Incoming, speaker: Person, text: str, reader: Reader, usual: Sense

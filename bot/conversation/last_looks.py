@@ -1,6 +1,6 @@
-"""The usual answer is looked at once more, for what long messages most often lose. All that comes of it is a card.
+"""The usual answer is looked at once more, for what long messages most often lose. Nothing is written by it.
 
-Each look tries the answer that it is given, and keeps it unless it knows better [decision 231, 237, 238, 239].
+Each look tries the answer that it is given, and keeps it unless it knows better [decision 231, 237, 238, 239, 247].
 """
 
 from collections.abc import Callable
@@ -12,6 +12,7 @@ from bot.conversation import (
     agenda_told,
     all_he_tells,
     deed_first,
+    problem_in_question,
     told_beside_it,
     word_and_matter,
     word_to_one,
@@ -45,6 +46,7 @@ def answered(
         usual = partial(agenda_told.on_its_card, message, typed, usual, shown, work, may_write=may_write)
         usual = partial(word_and_matter.answered, message, usual, alone, work, may_write=may_write)
         usual = partial(agenda_added.on_its_card, message, typed, usual, work, may_write=may_write)
+        usual = partial(problem_in_question.answered, message, usual, alone, work, may_write=may_write)
     return told_beside_it.rather_than(usual(), message, shown, work, may_write=may_write)
 
 

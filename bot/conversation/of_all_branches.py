@@ -6,6 +6,7 @@ from bot.domain import permissions
 from bot.language.context.of_the_office import is_of_his_own, wants_all_instead
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.branches import ALL
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.said import Said
 from bot.store.work import Work
 
@@ -20,6 +21,8 @@ def not_of_one_branch(message: Message, alone: Understanding, said: Said, work: 
         return Understanding(
             (Reading(told.intent, {k: one for k, one in told.slots.items() if k != "branch"}),)
         )
+    if told.slots.get("what") == "own_points" and not said.says(DeedCue.HIS_OWN_POINTS):
+        return Understanding((Reading(Intent.QUERY_RANKING),))
     counts_leave = told.intent is Intent.QUERY_MISSING and told.slots.get("duty") == "leave"
     if not counts_leave or told.slots.get("branch") != by.branch or is_of_his_own(said):
         return None

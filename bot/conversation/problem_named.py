@@ -10,6 +10,7 @@ from bot.conversation.spoken_of import shown_last
 from bot.domain.case import Action, Case, Stage
 from bot.domain.people import Role
 from bot.language.context import pointing
+from bot.language.context.after_a_problem import calls
 from bot.language.context.pointing import may_be_problems
 from bot.language.context.replies import numbers_in, problems_in
 from bot.language.context.standing_apart import only_whether
@@ -50,6 +51,18 @@ def open_ones(message: Message, work: Work) -> list[Case]:
     if message.sender.roles & problems.LOOKS_EVERYWHERE:
         return work.cases.open()
     return [case for case in work.cases.of_branch(message.sender.branch) if case.open]
+
+
+def branches_called(message: Message, said: Said, cases: Sequence[Case]) -> list[str]:
+    """方浩他们, 伟民那边: those of these problems' branches whose secretary is spoken of."""
+    branches = dict.fromkeys(one.item.branch for one in cases)
+    leading = {one: person for one in branches if (person := message.roster.secretary(one, message.today))}
+    names = {person.name for person in leading.values()}
+    return [
+        branch
+        for branch, person in leading.items()
+        if person != message.sender and calls(said.words, person.name, names - {person.name})
+    ]
 
 
 def by_number(said: Said, cases: Sequence[Case]) -> list[Case]:

@@ -20,6 +20,7 @@ from bot.language.context.subject.no_deed import only_wants_to_know
 from bot.language.context.subject.parts import AskedOf, named_in
 from bot.language.context.subject.topics import LEAVE
 from bot.language.figures.question import FIGURES
+from bot.language.figures.sheet import SHEET
 from bot.language.intents import WRITES, Intent, Understanding
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said
@@ -80,7 +81,7 @@ def answered(
 
 def needs_trying(message: Message, work: Work) -> bool:
     """Else a plain question is answered from a reader connection, and keeps no writer waiting."""
-    if message.slots.get("what") == FIGURES:
+    if message.slots.get("what") in (FIGURES, SHEET):
         return False
     return _going_on(message, work) is not None or (
         (alone := _by_itself(message)) is not None and alone.is_sure

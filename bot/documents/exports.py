@@ -61,4 +61,4 @@ def _made(work: Work, house: House, form: Form, wanted: WantedDocument) -> Docum
     """支部_类型_年份.xlsx; of a part of a year that stands in the place of 年份."""
     data = form.make(work, house, wanted)
     time = wanted.time.removesuffix("年")
-    return Document(f"{wanted.branch or WHOLE}_{form.title}_{time}.{form.suffix}", data)
+    return Document(f"{wanted.branch or WHOLE}_{wanted.titled(form.title)}_{time}.{form.suffix}", data)

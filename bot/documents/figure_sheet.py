@@ -1,15 +1,19 @@
-"""One figure, a row for each branch, month or meeting: what was told in the chat, for the office's own tables [decision 244]."""
+"""Figures as columns, a row for each branch, month or meeting: for the office's own tables [decision 244, 245]."""
 
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 from fractions import Fraction
+from typing import NamedTuple
 
+from bot import wording
 from bot.affairs.exports import WantedDocument
+from bot.affairs.figure_names import FigureName
 from bot.affairs.figures import Counting
 from bot.chat import Document
 from bot.documents.listing import Cell, Column, Listing, workbook
-from bot.domain.figures import Across
+from bot.domain import figures
+from bot.domain.figures import Across, Quantity, Summed
 from bot.domain.measures.outcome import rounded
 
 _ROWS = {
@@ -20,49 +24,73 @@ _ROWS = {
     Across.MEETING: "会议或学习",
     Across.KIND: "种类",
 }
+NO_ROW, IS_IN, IS_NOT_IN = "—", "√", "未齐"
 
 
-@dataclass(frozen=True, slots=True)
-class Headed:
-    """What a figure is called, and how it was counted; `as_shown` rounds it as the chat does."""
+class Headed(NamedTuple):
+    """A column. Its heading begins with its `time`, where the others are of another."""
 
-    whose: str
-    name: str
-    unit: str
-    basis: str
-    as_shown: Callable[[Fraction], Fraction]
+    of: Counting
+    time: str = ""
 
 
-def make(figure: Headed, times: Sequence[Counting]) -> Document | None:
-    """A column for each of the `times`, of which the last is the one asked for; None where nothing is on record."""
-    of, counted = times[-1], [one.rows() for one in times]
-    if not counted[-1]:
+def make(whose: str, title: str, columns: Sequence[Headed], asked: Counting) -> Document | None:
+    """Of the rows and the time that are `asked` for; None where nothing is on record."""
+    counted = [one.of.rows() for one in columns]
+    if not any(counted):
         return None
-    unit = f"（{figure.unit}）" * (figure.unit != "%")
-    columns = [
-        Column("序号", 3),
-        Column(_ROWS[of.across], 10),
-        *(Column(f"{_wanted(one).time * (len(times) > 1)}{figure.name}{unit}", 10) for one in times),
-        Column("说明", 20, left=True),
-    ]
-    labels = list(of.branches if of.across is Across.BRANCH else counted[-1])
-    values = [
-        [figure.as_shown(one[label].value) if label in one else None for one in counted] for label in labels
-    ]
-    are_whole = all(one is None or one.denominator == 1 for row in values for one in row)
+    has_a_sum = asked.across is Across.BRANCH
+    labels = list(asked.branches if has_a_sum else dict.fromkeys(one for its in counted[::-1] for one in its))
+    cells = [_cells(one.of, its, labels) for one, its in zip(columns, counted, strict=True)]
+    rows: list[list[Cell]] = [[at + 1, label, *(one[at] for one in cells)] for at, label in enumerate(labels)]
+    rows += [[None, "合计", *(one[-1] for one in cells)]] * has_a_sum
+    is_of_one = len({(one.of.figure, one.of.events) for one in columns}) == 1
+    heads = [Column(_heading(one, is_of_one=is_of_one), 5 if columns[3:] else 10) for one in columns]
+    wanted = _wanted(asked)
+    listing = Listing(
+        "统计表",
+        [Column("序号", 3), Column(_ROWS[asked.across], 10), *heads],
+        rows,
+        wanted,
+        title=whose + title,
+        when=wanted.time + f"（截至{wording.day(wanted.today)}）" * (wanted.first < wanted.today < wanted.last),
+        size=9,
+        least=19,
+        is_summed_up=has_a_sum,
+    )
+    name = f"{whose}_{title.removesuffix('统计表')}_{wanted.time.removesuffix('年')}.xlsx"
+    return Document(name, workbook(listing, _how_it_was_counted(columns, wanted)))
+
+
+def _heading(column: Headed, *, is_of_one: bool) -> str:
+    its = FigureName(column.of)
+    if is_of_one and column.time:
+        return column.time
+    return column.time + its.as_a_column + "（小时）" * (its.unit == "小时")
+
+
+def _cells(of: Counting, counted: dict[str, Summed], labels: Sequence[str]) -> list[Cell]:
+    """Rounded as in the chat; last of all their sum, or the rate of all together."""
+    its, is_a_tick = FigureName(of), of.figure is Quantity.DUES and of.first.month == of.last.month
+    in_all = None if of.figure in figures.OF_POINTS or not counted else sum(counted.values(), Summed())
+    values = [one and its.as_shown(one.value) for one in (*map(counted.get, labels), in_all)]
+    are_whole = all(one is None or one.denominator == 1 for one in values)
 
     def cell(value: Fraction | None) -> Cell:
-        return value if value is None or figure.unit == "%" else int(value) if are_whole else rounded(value)
+        if value is None:
+            return NO_ROW
+        return value if its.unit == "%" else int(value) if are_whole else rounded(value)
 
-    rows: list[list[Cell]] = [
-        [at, label, *map(cell, row), figure.basis if row[-1] is not None else "没有登记，或不涉及。"]
-        for at, (label, row) in enumerate(zip(labels, values, strict=True), 1)
-    ]
-    wanted = _wanted(of)
-    listing = Listing(
-        "统计表", columns, rows, wanted, title=f"{figure.whose}{figure.name}统计表", size=10, least=20
-    )
-    return Document(f"{figure.whose}_{figure.name}_{wanted.time.removesuffix('年')}.xlsx", workbook(listing))
+    if is_a_tick and of.across is Across.BRANCH:
+        return [*(NO_ROW if one is None else IS_IN if one else IS_NOT_IN for one in values[:-1]), cell(values[-1])]
+    return list(map(cell, values))
+
+
+def _how_it_was_counted(columns: Sequence[Headed], wanted: WantedDocument) -> Listing:
+    told = {its.as_a_column: its for its in (FigureName(one.of) for one in columns)}
+    rows: list[list[Cell]] = [[name, its.basis, its.why_no_row] for name, its in told.items()]
+    heads = Column("栏目", 14), Column("算法", 30, left=True), Column(f"“{NO_ROW}”表示", 10)
+    return Listing("统计口径", heads, rows, wanted, size=10, foot=())
 
 
 def _wanted(of: Counting) -> WantedDocument:

@@ -58,6 +58,7 @@ class Listing:
     """One sheet. `name` is its tab; the printed page says `title` (else the name), whose and of when it is, and who signs.
 
     `when` stands instead of the time asked for; `foot` are those who sign, with room behind each.
+    The last row of one that `is_summed_up` stays where it is when the others are sorted.
     """
 
     name: str
@@ -69,6 +70,7 @@ class Listing:
     size: int = 11  # of its letters, in points
     least: float = LEAST  # height of a row, more where people write by hand
     foot: Sequence[str] = ("填表人", "审核人")
+    is_summed_up: bool = False
 
 
 def carried(layout: Layout, rows: Iterable[Mapping[str, Cell]], wanted: WantedDocument) -> Listing:
@@ -135,7 +137,7 @@ class _Drawn:
             for at, (cell, column) in enumerate(zip(row, listing.columns, strict=True)):
                 self._write(number, at, cell, left=column.left)
         sheet.freeze_panes(1, 0)
-        sheet.autofilter(0, 0, max(1, len(listing.rows)), len(titles) - 1)
+        sheet.autofilter(0, 0, max(1, len(listing.rows) - listing.is_summed_up), len(titles) - 1)
         self._set_page(heights)
 
     def _write(self, row: int, column: int, cell: Cell, *, left: bool) -> None:

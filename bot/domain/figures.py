@@ -5,6 +5,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from enum import StrEnum
 from fractions import Fraction
+from typing import NamedTuple
 
 from bot.domain.activity import Event
 
@@ -23,7 +24,9 @@ class Quantity(StrEnum):
     SERVICES = "services"
     SERVED = "served"
     SERVICE_HOURS = "service_hours"
+    TALKS = "talks"
     TALKED = "talked"
+    DUES = "dues"  # months whose dues are in
     MEMBERS = "members"
     PROBATIONARY = "probationary"
     POINTS = "points"
@@ -95,6 +98,14 @@ KEPT: Mapping[Across, frozenset[Quantity]] = {
 }
 """What can be told of what."""
 BEYOND = {"below": operator.lt, "at_most": operator.le, "at_least": operator.ge, "above": operator.gt}
+
+
+class Tallied(NamedTuple):
+    """A figure, of which kinds of meetings, and whether it is shared out among the members: a column of a sheet."""
+
+    figure: Quantity
+    events: tuple[Event, ...] = ()
+    per_head: bool = False
 
 
 @dataclass(frozen=True, slots=True)

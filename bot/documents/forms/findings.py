@@ -1,10 +1,10 @@
 """问题清单: what inspections found; `import findings` reads the same sheet."""
 
-from bot.affairs.exports import WantedDocument
+from bot.affairs.exports import OnlyProblems, WantedDocument
 from bot.affairs.house import House
 from bot.documents.findings import LAYOUT
 from bot.documents.listing import Cell, Column, Listing, workbook
-from bot.domain.case import Case
+from bot.domain.case import Case, Stage
 from bot.domain.people import Roster
 from bot.domain.rectification import MANNER_NAMES, SEVERITY_NAMES
 from bot.store.work import Work
@@ -17,14 +17,21 @@ COLUMNS = (
 
 def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     roster = work.people.roster()
-    found = [case for case in cases(work, wanted) if case.item.found_on in wanted]
+    found = [case for case in cases(work, wanted) if case.item.found_on in wanted and is_such(house, case, wanted)]
     rows = [_row(house, roster, case) for case in found]
-    return workbook(Listing(LAYOUT.name, COLUMNS, rows, wanted, foot=("检查人", "支部书记")))
+    return workbook(Listing(LAYOUT.name, COLUMNS, rows, wanted, title=wanted.titled(LAYOUT.name), foot=("检查人", "支部书记")))
 
 
 def cases(work: Work, wanted: WantedDocument) -> list[Case]:
     """Of the branch asked for, else of all."""
     return work.cases.of_branch(wanted.branch) if wanted.branch else work.cases.all()
+
+
+def is_such(house: House, case: Case, wanted: WantedDocument) -> bool:
+    """Where only some are wanted."""
+    if wanted.only is OnlyProblems.OVERDUE:
+        return case.overdue(house.standard.rectifying, house.calendar, wanted.today) > 0
+    return {OnlyProblems.OPEN: case.open, OnlyProblems.CLOSED: case.stage is Stage.CLOSED}.get(wanted.only, True)
 
 
 def _row(house: House, roster: Roster, case: Case) -> list[Cell]:

@@ -6,7 +6,7 @@ from bot import wording
 from bot.affairs import problems
 from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
-from bot.documents.forms.findings import cases
+from bot.documents.forms.findings import cases, is_such
 from bot.documents.ledger.branch import ITEMS
 from bot.documents.listing import Cell, Column, Listing, carried, workbook
 from bot.domain.case import Action, Case, Stage, Step
@@ -24,10 +24,11 @@ COLUMNS = (
 def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     """What was found in the time, and what was still open when it began."""
     roster = work.people.roster()
-    found = [case for case in cases(work, wanted) if _concerns(case, wanted)]
+    found = [case for case in cases(work, wanted) if _concerns(case, wanted) and is_such(house, case, wanted)]
     rows = [_row(work, house, wanted, roster, case) for case in found]
     again = carried(ITEMS, map(_to_import, found), wanted)
-    return workbook(Listing("整改台账", COLUMNS, rows, wanted, foot=("支部书记", "填表人"), size=10), again)
+    title = wanted.titled("整改台账")
+    return workbook(Listing("整改台账", COLUMNS, rows, wanted, title, foot=("支部书记", "填表人"), size=10), again)
 
 
 def _concerns(case: Case, wanted: WantedDocument) -> bool:

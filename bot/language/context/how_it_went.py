@@ -172,6 +172,11 @@ def puts_it_off(shown: str) -> bool:
     return shown.startswith("好的，先不办")
 
 
+def puts_it_aside(shown: str) -> bool:
+    """It names a problem only to say that it is left open, or to ask which is meant."""
+    return "先不决定" in shown or shown.startswith("请问是哪一条")
+
+
 def was_known_already(shown: str) -> bool:
     """And so nothing was written."""
     return "已经登记过，没有重复记" in shown and "已登记" not in shown and "已撤销" not in shown

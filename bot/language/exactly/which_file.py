@@ -11,6 +11,7 @@ from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.mood import forwarded
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import WORDS
@@ -171,6 +172,8 @@ def _period(said: Said, document: str) -> dict[str, str] | None:
 
 _POINTS_BACK = phrase("他们|该支部|同一|[这那][个些天次回]|还是|一并|配套")
 _THE_SAME_TIME = phrase("同一?(?:时间|期)|[这那][天次回]|照此|这[个些]")
+_OF_PROBLEMS = frozenset({"findings", "rectification"})
+_ONLY_THOSE = phrase("^(?!.*[哪谁几吗？]).*(?:只[要留]|[筛挑]|去掉|来一?份|台账|清单)")
 _ALL_AGAIN = phrase("全院|全部|所有")
 _NARROWS = phrase("^(?!.*(?:不用了|再看)).*(?:[也只就再要换是呢]|给我)")
 _BESIDE_WHAT_IS_NAMED = phrase(
@@ -212,7 +215,13 @@ def going_on(said: Said, usual: Understanding, before: Reading) -> Reading | Non
     if last is None and document not in _OF_ONE_DAY:
         kept.pop("period", None)
     meant = Reading(Intent.EXPORT, {**kept, **now.slots})
-    return meant if meant not in (read, before) else None
+    return meant if meant not in (read, before) or (is_the_same and _says_which_problems(said)) else None
+
+
+def _says_which_problems(said: Said) -> bool:
+    return any(
+        map(said.says, (ProblemCue.THE_OPEN_ONES, ProblemCue.THE_OVERDUE_ONES, ProblemCue.THE_CLOSED_ONES))
+    )
 
 
 def spoken_of(answer: Said) -> Reading:
@@ -227,6 +236,8 @@ def _after_a_file(said: Said, usual: Understanding, last: str) -> str | None:
     intent, (best, weight) = usual.readings[0].intent, next(iter(described.documents(said).items()))
     if said.has(_TELLS_OTHERS) or (is_plain and intent in WRITES - {Intent.NOTIFY}):
         return None
+    if last in _OF_PROBLEMS and _says_which_problems(said) and _ONLY_THOSE.search(said.words):
+        return last
     is_an_answer = is_plain and intent not in (Intent.OTHER, Intent.EXPORT, Intent.NOTIFY)
     least = BESIDE_A_DEED if is_an_answer else BESIDE_NOTHING - AFTER_A_FILE
     only_narrows = len(_BESIDE_WHAT_IS_NAMED.sub("", said.text)) <= LEFT_OVER and _NARROWS.search(said.words)

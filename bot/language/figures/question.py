@@ -37,11 +37,6 @@ _SAYS_MORE = phrase("[了开做搞是报]|上的|检查|汇总|参加|哪些|名
 _LEANS = phrase("^那|^只|呢[？。]?$|的[？。]?$|的也")
 
 
-def may_ask(speaker: Person, text: str) -> bool:
-    """A member's figures are his own."""
-    return bool(speaker.offices or speaker.roles) and len(text) <= LONGEST
-
-
 def may_go_on(said: Said) -> bool:
     """A few such words, which name no matter of their own, or lean on what was asked before."""
     words = words_of(said) if len(said.words) <= A_FEW_WORDS else {}
@@ -64,13 +59,13 @@ def may_be_a_value(said: Said) -> bool:
 
 def asked(said: Said, usual: Understanding) -> Reading | None:
     """None where it compares no figures, or in a way that has an answer of its own."""
-    words = words_of(said)
+    words = words_of(said) if len(said.words) <= LONGEST else {}
     with suppress(Unclear):
         slots = _whole(said, words)
         if _is_something_else(said, words, usual) or not _asks(said, words, slots):
             return None
         if _compares(said, words, slots) and not _has_its_own_answer(slots, said.speaker):
-            return _as_a_reading(slots)
+            return as_a_reading(slots)
     return None
 
 
@@ -109,7 +104,7 @@ def going_on(said: Said, before: Slots) -> Reading | None:
             and is_ours
             and not (_has_its_own_answer(slots, said.speaker) and before.get("what") != FIGURES)
         ):
-            return _as_a_reading(slots)
+            return as_a_reading(slots)
     return None
 
 
@@ -314,7 +309,7 @@ def _has_its_own_answer(slots: Parts, speaker: Person) -> bool:
     return slots["figure"] == Quantity.POINTS or not (has_lost_least or "mean" in slots)
 
 
-def _as_a_reading(slots: Parts) -> Reading | None:
+def as_a_reading(slots: Parts) -> Reading | None:
     """None where that is not kept."""
     across, figure = slots["across"], slots["figure"]
     if figure == Quantity.SERVICES and (across in (Across.PERSON, Across.GROUP) or "per_head" in slots):

@@ -1,105 +1,215 @@
-"""导成Excel; 各支部三季度到会率做个表: one figure as a sheet, where no form of that name is meant [decision 244]."""
+"""导成Excel; 各支部到会率、党课次数做个表; 再加一列: figures as a sheet, where no form of that name is meant [decision 244, 245]."""
 
 from contextlib import suppress
+from typing import NamedTuple
 
 from bot.domain import figures
-from bot.domain.figures import Across, Quantity
+from bot.domain.activity import Event
+from bot.domain.figures import Across, Quantity, Tallied
+from bot.language.figures.columns import OF_A_FORM, OVERVIEW, Columns, columns_in, named_in
 from bot.language.figures.parts import Parts, Unclear, parts_of
 from bot.language.figures.question import FIGURES
-from bot.language.figures.words import Words, among_other_words
+from bot.language.figures.words import among_other_words
 from bot.language.intents import Intent, Reading, Slots
+from bot.language.marking.marks import DAY, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-AS_A_SHEET = "as_a_sheet"
-_A_FILE = "(?i:excel|xlsx?|wps)|表格|电子[版表]|文件|附件|下载|[导倒][出成]|导(?:一?[下份个张]|表|给)"
-_A_TABLE = "[个张份成出拉做制要有的]表(?![扬彰态现示决])|(?:统计|一览|汇总|对比|排[名行]|人数|报)表|^表"
+SHEET = "sheet"
+LONGEST_CHANGE = 40
+_A_FILE = "(?i:excel|xlsx?|wps|sheet)|表格|电子[版表]|文件|附件|下载|[导倒][出成]|导(?:一?[下份个张]|表|给)|(?:^|重新|[帮给]我|请|麻烦)导(?![致入向师])"
+_A_TABLE = (
+    "[个张份成出拉做制要有的一]表(?![扬彰态现示决])|(?:统计|一览|汇总|对比|排[名行]|人数|[报总大])表|^表(?![扬彰上里我先])"
+)
 MAY_WANT_ONE = phrase(f"{_A_FILE}|{_A_TABLE}")
 _NOT_WANTED = phrase(
-    "(?:不[用要是]|别(?!光))[^，。 ]*|[^，。 ]*(?:不用[导发]|我有了|我自己做|我在填表)[^，。 ]*|(?<=支部)一行|一个支部[^，。 ]*"
+    "(?:不[用要是]|(?<![分区个])别(?![光的]))[^，。 ]*|[^，。 ]*(?:不用[导发]|我有了|我自己[做数]|我在填|表上有|崩了|白算)[^，。 ]*"
+    "|(?<=支部)一行|一个支部[^，。 导]*"
 )
 _A_FORM = phrase(
-    "台账|名[册单]|考勤表|登记|明细|星|评分|签到|记录|清单|完成情况表|换届|党费|材料|[导发]出?(?:检查)?通报|述职报告|学时表|八有|一页"
+    "台账|名[册单]|考勤表|登记[表簿本]|明细|星|评分表|签到|记录|清单|完成情况表|换届|[导发]出?(?:检查)?通报|述职报告|学时表|八有"
 )
+_MAY_BE_A_FORM = phrase("登记|评分|材料|一页")
 _IS_NO_WISH = phrase(
-    "已经|[发导交报]过|发给[^，。]{2,4}了|通知|提醒|催|转告|[让叫][他各]|[交报]上来|没有?[报交]"
+    "已经(?![销整改办])|[发导交报]过|发给[^，。]{2,4}了|通知|提醒|催(?![数材要]|得)|转告|[让叫][他各]|[交报]上来|没有?[报交](?!齐)|[怎咋]么?算"
 )
 _A_NUMBER = phrase("率|人均|多少|几[个次回]|[次人题个]数|数量|人次|时长|百分")
-_WHAT_IT_IS_FOR = phrase("[^，。 ]*(?:要用|会上发|着下去检查|开会的时候[^，。 ]*)")
-_OF_THE_FIGURE = frozenset({*Quantity, "event", "three_and_one", "per_head"})
-_SAY_WHAT = _OF_THE_FIGURE | {"time", "heads", "named", Across.MONTH, Across.QUARTER, Across.BRANCH, "of_all"}
-_ITS_PARTS = ("figure", "events", "per_head")
-_KEPT = (*_ITS_PARTS, "across", "period", "against", "branches")
-_HOW_MANY_MEMBERS, _LEAVE_TAKEN = phrase("党员人?数|多少党员"), phrase("请了[^，。]{2,5}假")
+_ON_ONE_SHEET = phrase(
+    "一[张个页](?:总|大|汇总|统计)?(?:表|(?i:sheet|excel)|的)|一览|总表|汇总|统计表|[汇合并][成到在并]|放在?一起|一眼看出"
+)
+_NOT_MANY = phrase("不[要用](?:分开|[0-9二十四]{2,3}[份本个])")
+_OF_EACH = phrase("(?:[各按分]|[每各]一?个|所有的?|全部|哪个|[0-9二三四十]+个)党?支部|竖着支部|全院")
+_OF_EVERYTHING = phrase(
+    "情况一览|概[览况]|综合情况|总体情况|基本情况|总表|大表|(?:主要|关键|重要|各项|所有)的?(?:指标|数据)|数据汇总|方方面面|重要的都|看清"
+)
+_EACH_TIME = {
+    Across.MONTH: phrase("[每各逐按分]一?个?月|哪几?个月|到几月|1[到至~-]12月"),
+    Across.QUARTER: phrase("[每各逐按分]一?个?季度|[四4]个季度"),
+}
+_WHAT_IT_IS_FOR = phrase("[^，。 ]*(?:要用|会上要?发|着下去检查|开会的时候[^，。 ]*)")
+_PUTS_IT_RIGHT = phrase("^.*(?:不对|[说打]错了|看不出)")
+_SAY_WHOSE = frozenset({"time", "named", Across.BRANCH, "of_all"})
+_ADDS = phrase("[加添补漏]|[带放列算写][上进]|还[想要得缺差]|也[要放带列]")
+_CHANGES_IT = phrase(f"{_ADDS.pattern}|[列栏去删换改只]|不[要用对是]|别|[说打]错|再来|也来|照这|要.{{2,4}}的。?$")
+_IS_ANOTHER_MATTER = phrase(f"{NAME}|{DAY}|[：？吗哪谁]|补[登记录学]|我[要想得]?请|为什么|[怎咋]么|批|[几多][个少次].?$")
+
+
+class Wanted(NamedTuple):
+    """`of`: whose rows, and of what time."""
+
+    columns: Columns
+    of: Parts
 
 
 def wants_one(said: Said) -> bool:
     words = _NOT_WANTED.sub("", said.words)
-    return MAY_WANT_ONE.search(words) is not None and not (_A_FORM.search(words) or _IS_NO_WISH.search(words))
+    is_asked_for = MAY_WANT_ONE.search(words) or _ON_ONE_SHEET.search(words) or _NOT_MANY.search(said.words)
+    return bool(is_asked_for) and not (_A_FORM.search(words) or _IS_NO_WISH.search(words))
+
+
+def may_go_on(said: Said) -> bool:
+    return wants_one(said) or _may_change_one(said)
 
 
 def by_itself(said: Said) -> Reading | None:
     """Of all branches, of whoever oversees them."""
-    slots = subject_of(said) if said.speaker.roles and wants_one(said) else {}
-    return _as_a_reading(slots) if slots.get("across") else None
-
-
-def going_on(said: Said, before: Slots) -> Reading | None:
-    """Of the figure that was asked for `before`, with all its rows; what is said now stands in place of its like."""
-    if not before or not wants_one(said):
+    if not said.speaker.roles or not wants_one(said):
         return None
     with suppress(Unclear):
-        new = _parts(said, _words(said))
-        gone = _ITS_PARTS if new.get("figure", before["figure"]) != before["figure"] else ()
-        if gone and not _A_NUMBER.search(said.words):
-            return None  # 把问题导出来 wants the problems
-        kept = {name: before[name] for name in _KEPT if name in before and name not in gone}
-        return _as_a_reading({"across": Across.BRANCH, **kept, **new})
+        columns, of = named_in(_meant(said)).wanted, _whose(said)
+        is_of_each = "branches" not in of and _OF_EACH.search(said.words)
+        if not MAY_WANT_ONE.search(said.words) and columns != OF_A_FORM["dues"]:
+            return None  # 汇总一下 may as well be told
+        if not columns and is_of_each and _OF_EVERYTHING.search(said.words):
+            return _as_a_reading(Wanted(OVERVIEW, of))
+        if not _are_figures(said, columns):
+            columns = _summing_up(columns) if is_of_each and _is_to_be_summed_up(said) else ()
+        if columns and (columns[1:] or of.keys() & {"across", "each"} or columns == OF_A_FORM["dues"]):
+            return _as_a_reading(Wanted(columns, of))
     return None
 
 
-def subject_of(said: Said) -> Slots:
-    """The figure that some words name in so many words; nothing where they might want the records behind it."""
+def going_on(said: Said, before: Reading, asked: Said) -> Reading | None:
+    """From the sheet, the figure or the registers that were `asked` for; what is said now stands in place of its like."""
     with suppress(Unclear):
-        slots = _parts(said, _words(said))
-        return slots if "figure" in slots and _A_NUMBER.search(said.words) else {}
-    return {}
+        is_a_sheet = before.slots.get("what") == SHEET
+        if not (wants_one(said) or (is_a_sheet and _may_change_one(said))):
+            return None
+        old, named = _as_it_was(said, before, asked), named_in(_meant(said)).wanted
+        if not named and _OF_EVERYTHING.search(said.words) and (is_a_sheet or not old.columns):
+            return by_itself(said)
+        struck = named_in(said).struck if is_a_sheet else ()
+        adds = is_a_sheet and (struck or _ADDS.search(said.words))
+        columns = (*old.columns, *named) if adds else named or old.columns
+        if named and not adds and not _are_figures(said, named):
+            if not set(named) <= {*old.columns, *_summing_up(old.columns[:1])}:
+                return None  # 把问题导出来 wants the problems
+            columns = old.columns
+        is_another = not adds and set(named) - set(old.columns)
+        kept = {name: one for name, one in old.of.items() if not (is_another and name in ("each", "against"))}
+        meant = Wanted(tuple(one for one in dict.fromkeys(columns) if one not in struck), kept | _whose(said))
+        if old.columns and meant.columns and (meant != old or wants_one(said)):
+            return _as_a_reading(meant)
+    return None
 
 
-def _words(said: Said) -> Words:
-    meant = said.part(_WHAT_IT_IS_FOR.sub("", _NOT_WANTED.sub("", said.text)))
-    return {kind: words for kind, words in among_other_words(meant).items() if kind in _SAY_WHAT}
+def as_a_question(sheet: Slots) -> Slots:
+    """What a question that follows a sheet of one figure goes on from."""
+    (figure, events, per_head), *more = columns_in(sheet)
+    parts = {"figure": figure, "events": list(events), "per_head": per_head, "what": FIGURES}
+    kept = {name: sheet[name] for name in ("across", "period", "against", "branches") if name in sheet}
+    return {} if more or figure is Quantity.DUES else kept | {name: one for name, one in parts.items() if one}
 
 
-def _parts(said: Said, words: Words) -> Parts:
+def _may_change_one(said: Said) -> bool:
+    if len(said.words) > LONGEST_CHANGE or not _CHANGES_IT.search(said.words):
+        return False
+    return not (said.has(_IS_ANOTHER_MATTER) or _IS_NO_WISH.search(said.words) or _A_FORM.search(said.words))
+
+
+def _as_it_was(said: Said, before: Reading, asked: Said) -> Wanted:
+    """No columns where there is nothing to go on from."""
+    slots = before.slots
+    of = {name: slots[name] for name in ("across", "period", "against", "branches", "each") if name in slots}
+    if slots.get("what") == SHEET:
+        return Wanted(columns_in(slots), of)
+    if slots.get("what") == FIGURES:
+        events = tuple(map(Event, slots.get("events", ())))
+        return Wanted((Tallied(Quantity(slots["figure"]), events, "per_head" in slots),), of)
+    if not said.speaker.roles:
+        return Wanted((), {})
+    if before.intent is Intent.EXPORT:
+        is_to_be_one = "branch" not in slots and _is_to_be_summed_up(said)
+        return Wanted(OF_A_FORM.get(slots.get("document", ""), ()) if is_to_be_one else (), of)
+    columns = named_in(_meant(asked)).wanted
+    if _are_figures(asked, columns) or (slots.get("what") == "totals" and _OF_EACH.search(said.words)):
+        return Wanted(columns, _whose(asked))
+    is_of_dues = columns == OF_A_FORM["dues"] and "branches" not in _whose(asked)
+    return Wanted(columns if is_of_dues else (), {})
+
+
+def _is_to_be_summed_up(said: Said) -> bool:
+    return any(one.search(said.words) for one in (_ON_ONE_SHEET, _NOT_MANY, _EACH_TIME[Across.MONTH]))
+
+
+def _are_figures(said: Said, columns: Columns) -> bool:
+    """Named in so many words; else he might want the records behind them."""
+    if not columns or columns == OF_A_FORM["dues"]:
+        return False
+    are_meetings = all(one.figure is Quantity.HELD for one in columns)
+    if columns[1:] and not are_meetings:
+        return True
+    is_all_that_is_owed = columns[1:] and "三会一课" in said.words
+    words = _meant(said).words
+    return bool(_A_NUMBER.search(words)) and not (is_all_that_is_owed or _MAY_BE_A_FORM.search(words))
+
+
+def _summing_up(columns: Columns) -> Columns:
+    """Of a mere subject: 志愿服务情况汇总表."""
+    of_a_form = (one for name, one in OF_A_FORM.items() if name != "ledger")
+    return next((one for one in of_a_form if columns == one[:1]), ())
+
+
+def _meant(said: Said) -> Said:
+    return said.part(_WHAT_IT_IS_FOR.sub("", _NOT_WANTED.sub("", said.text)))
+
+
+def _whose(said: Said) -> Parts:
+    """And of what time: the one that is said last, where he puts himself right.
+
+    Raises:
+        Unclear
+    """
+    meant = _meant(said)
+    each = next((one for one, words in _EACH_TIME.items() if words.search(meant.words)), None)
+    words = {kind: its for kind, its in among_other_words(meant).items() if kind in _SAY_WHOSE}
+    if _PUTS_IT_RIGHT.search(said.words) and "time" in words:
+        words["time"] = words["time"][-1:]
     found = parts_of(said, words)
-    times = found.pop("times", ())
+    times = [one for one in found.pop("times", ()) if one["from"] != one["to"]]  # a day tells when it is needed
     if any(one != times[0] for one in times):
         raise Unclear
-    if "figure" not in found and ("events" in found or _HOW_MANY_MEMBERS.search(said.words)):
-        found["figure"] = Quantity.HELD if "events" in found else Quantity.MEMBERS
-    if found.get("figure") is Quantity.SERVICES and "小时" in said.words:
-        found["figure"] = Quantity.SERVICE_HOURS
-    if "figure" not in found and _LEAVE_TAKEN.search(said.words):
-        found["figure"] = Quantity.LEAVE
+    if "branches" not in found and "across" not in found and each:
+        return {"across": each} | ({"period": times[0]} if times else {})
     if "of_all" in words:
         found.setdefault("across", Across.BRANCH)
+    if each:
+        found |= {"each": each} if found.get("across") else {"across": each}
     return found | {"period": times[0]} if times else found
 
 
-def _as_a_reading(slots: Slots) -> Reading | None:
-    """Points and the meetings that are owed have forms of their own; people are not listed side by side."""
-    figure, across = Quantity(slots["figure"]), Across(slots["across"])
-    has_a_form = figure in figures.OF_POINTS or (
-        figure is Quantity.HELD and len(slots.get("events", ())) != 1
-    )
-    is_one_branch = across is Across.BRANCH and len(slots.get("branches", "..")) == 1
-    if has_a_form or is_one_branch or across in (Across.PERSON, Across.NOTHING):
+def _as_a_reading(wanted: Wanted) -> Reading | None:
+    """Points alone have a form of their own; people are not listed side by side."""
+    columns, of = wanted.columns, {"across": Across.BRANCH, **wanted.of}
+    if columns == OF_A_FORM["dues"] and of["across"] in (Across.BRANCH, Across.MONTH):
+        of |= {"across": Across.BRANCH, "each": Across.MONTH}
+    across = Across(of["across"])
+    if across in (Across.PERSON, Across.NOTHING) or (across is Across.BRANCH and len(of.get("branches", "..")) == 1):
         return None
-    if figure not in figures.KEPT[across] or ("events" in slots and figure not in figures.OF_MEETINGS):
+    only = columns[0] if len(columns) == 1 else None
+    if only and (only.figure in figures.OF_POINTS or (only.figure is Quantity.HELD and len(only.events) != 1)):
         return None
-    per_head = slots.get("per_head") and figure in figures.KEPT[Across.PERSON] - figures.RATES - {
-        Quantity.HOURS
-    }
-    told = {name: one for name, one in slots.items() if name != "per_head" or per_head}
-    return Reading(Intent.QUERY_MISSING, {**told, "what": FIGURES, AS_A_SHEET: True})
+    if any(one.figure not in figures.KEPT[across] for one in columns):
+        return None
+    listed = [[one.figure, list(one.events), one.per_head] for one in columns]
+    return Reading(Intent.QUERY_MISSING, {**of, "columns": listed, "what": SHEET})

@@ -23,7 +23,7 @@ _RATHER = "(?:最|比?较|偏)"
 _WHICH = "(?:哪[一几]?[个些]|每一?个?|各个?|[按分逐])"
 _A_TIME = f"(?:{PERIOD}|{DAY})"
 
-_KINDS: Mapping[str, str] = {
+KINDS: Mapping[str, str] = {
     "time": f"(?:{PERIOD}的?)?(?:最?近|过去|[前这头])(?:{N}|半)个?(?:月|周|季度|年)"
     f"|(?:截[至止]到?|[前从]|{N}[到至~-])?{_A_TIME}(?:[到至~-]{_A_TIME})?(?:以来|至今|到现在|[份度])?",
     "a_year_ago": "同比|同期|这个?时候",
@@ -75,14 +75,14 @@ _KINDS: Mapping[str, str] = {
     Quantity.POINTS: "[得总评]分|分数|成绩|分(?=最)",
     "meetings": "组织生活|会议?|活动",
     "heads": "党员|人[数次]?",
-    "rank": f"(?:排名?在?|位列)?[第老]几[名位]?|能?[进排]进?前{N}|排多少名|(?:排在?)?(?:什么|啥)位[置次]|算?(?:啥|什么)水平|算[多少高低好差]的?",
+    "rank": f"(?:排名?在?|位列)?[第老]几[名位]?|能?[进排]进?前{N}(?![名位]?的)|排多少名|(?:排在?)?(?:什么|啥)位[置次]|算?(?:啥|什么)水平|算[多少高低好差]的?",
     "downwards": "[从由][高多大][到往至][低少小]|降序",
     "upwards": "[从由][低少小][到往至][高多大]|升序",
     "either": "[高低多少好差升降涨][了点]?还是[高低多少好差升降涨]|增减|升降|持平",
     End.BEST: f"{_RATHER}(?:[好齐全棒]|快(?!到)|积极|认真)|领先|拔尖",
     End.WORST: f"{_RATHER}(?:[差慢弱糟]|不好|薄弱)|垫底|拖后腿|落后",
-    End.LOW: f"{_RATHER}[低少小短]|靠后|居?末[位尾]|(?:倒数第?|最?后|末)(?={N})|倒数|(?<=[排在])最后",
-    End.HIGH: f"{_RATHER}(?:[高多大长勤密凶]|厉害|明显|集中|频繁)|靠前|居?首位|(?:居?(?<!提)前|头|[Tt][Oo][Pp])(?={N})|排?第(?={N}(?:[名位和的是呢？。]|$))",
+    End.LOW: f"{_RATHER}[低少小短]|靠后|居?末[位尾]|(?:倒数[第前]?|最?后|末)(?={N})|倒数|(?<=[排在])最后面?",
+    End.HIGH: f"{_RATHER}(?:[高多大长勤密凶]|厉害|明显|集中|频繁)|靠前|最前面?|居?首位|(?:居?(?<!提)前|头|[Tt][Oo][Pp])(?={N})|排?第(?={N}(?:[名位和的是呢？。]|$))",
     "rather_few": "(?<=[得的])[少低]的?|[少低]的",
     "rather_many": "(?<=[得的])[多高](?!少)的?|[多高]的",
     "in_order": "排(?:个|一?下)?[名序队行]榜?|名次|排一?[下排]|排列|[拉列]个榜",
@@ -104,8 +104,8 @@ _KINDS: Mapping[str, str] = {
     "many": AMOUNT,
 }
 """The first that fits is taken; the kind without a name says nothing."""
-_NAMES = tuple(_KINDS)
-_A_WORD = phrase("|".join(f"({words})" for words in _KINDS.values()))
+_NAMES = tuple(KINDS)
+_A_WORD = phrase("|".join(f"({words})" for words in KINDS.values()))
 _STAY_MARKS = frozenset({MarkKind.BRANCH, MarkKind.EVENT, MarkKind.DAY, MarkKind.PERIOD})
 _FOR = "(?:总结|材料|汇报|通报|报告|领导|述职|评优)里?(?:[要需]要?用?|用)"
 _WHAT_FOR = phrase(
@@ -138,12 +138,18 @@ def among_other_words(said: Said) -> Words:
     return dict(found)
 
 
-def _one_by_one(said: Said) -> Iterator[tuple[str, str]]:
+def with_few_marks(said: Said) -> str:
+    """Only branches, meetings and times stay marks."""
+
     def unmarked(mark: re.Match[str]) -> str:
         stays = kind_of(mark[0]) in _STAY_MARKS and said.marks.value(mark[0]) != ALL
         return mark[0] if stays else said.marks.plain(mark[0])
 
-    text, at = _WHAT_FOR.sub("", ANY_MARK.sub(unmarked, said.text)), 0
+    return ANY_MARK.sub(unmarked, said.text)
+
+
+def _one_by_one(said: Said) -> Iterator[tuple[str, str]]:
+    text, at = _WHAT_FOR.sub("", with_few_marks(said)), 0
     while at < len(text):
         word = _A_WORD.match(text, at)
         if word is None or word.lastindex is None:

@@ -71,6 +71,7 @@ class DeedCue(Shade):
     NAMES_A_LEAVE = "[的请个销]假"
     TERM_IS_OVER = "^(?!.*[快将]).*(?:(?:届满|[到过超逾]期)了?还?[没未]有?换|已经?(?:届满|[到过超]期))"
     TAKES_BACK_A_STEP = "撤[销回].{2,8}(?:验收|销号|退回|签收)。?$"
+    HIS_OWN_POINTS = "(?<![给帮])我(?![看想要])|个人|党员|自己"
     IS_ONE_CLAUSE = "^[^，。； ]*。?$"
     SPARES_EVERYBODY = "(?:别|不[用要必])再?提醒(?:大家|他们|同志们)"
     ONLY_NAMES_THE_SHEET = "^[^签]*签到[表册簿][^签]*$"

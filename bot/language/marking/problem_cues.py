@@ -4,6 +4,9 @@ from enum import unique
 
 from bot.language.marking.cues import Shade
 
+_CLOSED = "(?:销了?号|办结|验收通过|整改完成?)"
+_NOT_ALL = "^(?!.*(?:包括|含|连|不管|不光|不只|标[出注红]|[看查]看?哪些|的都要?在|的也[放列带])).*"
+
 
 @unique
 class ProblemCue(Shade):
@@ -30,6 +33,11 @@ class ProblemCue(Shade):
     WITHIN_ONE_BRANCH = "支部的?(?:除了|[0-9]{1,3}号)[^支]*(?:其[他它余]|剩下)[^支]*$"
     NOT_SCORED_YET = "(?:没有?|未)(?:评|打分)"
     ONLY_THE_OVERDUE = "[只就光][^，。]{0,4}[逾超过]了?期"
+    THE_OPEN_ONES = (
+        f"{_NOT_ALL}(?:(?<![改销有完])(?:没有?|未)(?:销号?|整?改|完成|办结)|挂着?账|{_CLOSED}的就?(?:去掉|不[要用]|别))"
+    )
+    THE_OVERDUE_ONES = f"{_NOT_ALL}(?:[逾超过]了?期|超过[^，。]{{0,2}}期限|到期还?[没未])"
+    THE_CLOSED_ONES = f"{_NOT_ALL}(?<![没未有否]){_CLOSED}(?:的(?!就?(?:去掉|不[要用]|别))|问题|台账)"
     WHICH_ASK_FOR_TIME = "延期的(?:问题|有|是|都)*(?:哪|几|谁)|(?:哪[些几]|谁)[^，。]{0,5}(?:申请|要)延期"
     THOSE_NOT_HANDED_IN = "(?:没有?|未)(?:提交|交上来)(?:整改)?的"
     ONLY_ITS_NUMBER = "^(?:问题[0-9]{1,3}|[0-9]{1,3}号问题)。?$"

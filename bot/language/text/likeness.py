@@ -7,6 +7,7 @@ from bot.language.phrase import phrase
 _WORD = phrase("[\u4e00-\u9fff]{2}")
 _SAID_OF_ALL = phrase(
     "整改|问题|没有|支部|检查|完成|一个|一条|两个|我们|他们|申请|延期|材料|月份|已经|同志|不是|还是|这个|那个"
+    "|[有没未].|.[没未]"
 )
 
 

@@ -1,0 +1,112 @@
+"""交了没有, 他们怎么说的, 七支部呢: words that ask after a problem without calling it one [decision 247]."""
+
+from collections.abc import Iterable, Sequence
+from enum import IntEnum
+
+from bot.language.marking.colleagues import split_name
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, NUMBER
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+LONGEST = 60
+
+
+class After(IntEnum):
+    """How surely it is a problem that is asked after, once one is known that it might be."""
+
+    NOTHING = 0
+    BY_THE_WAY = 1  # only behind an answer about problems
+    PERHAPS = 2
+    SURELY = 3
+
+
+_ASKS = phrase(
+    "[吗么？]|了吧|呢(?:$|[，。 ])|没有?[呀啊]?(?:$|[，。 ])|[啥谁咋哪]|什么|怎[么样]|如何|多[少久]|几[点号天时]|是不是|有没有|还是(?!没|不|开不)|(.)[没不]\\1"
+)
+_TO_SEE = phrase(
+    "(?<![再去来])看(?:看|一?下|一眼)|[瞅瞧][瞅瞧一下]|查一?下|了解一?下|调出来|说说|[想要只]看(?!了|到|过)|想知道"
+)
+_ONLY_OF_PROBLEMS = phrase(
+    "延(?!续|迟)|宽限|(?<![经考检实体])验(?:收|过|了|没)|整改|销号|退回|重[交报新]|又[交报]|原定|期限|[到逾超过]期|截止|限的"
+)
+_OF_ITS_COURSE = phrase(
+    "[交报](?:了|没|上来|的|过|结果)|提交|申请|理由|原因|困难|为[啥什]|因为|[批过](?:了[没吗]|没|下来)|结论|进[展度]|动静|到哪一?步|卡在"
+    "|[怎咋]么(?:[说写讲改弄]|解释)|[说写讲]的?了?些?(?:啥|什么)|原话|改[得了好完]|补[了上齐]|修[好了]|落实|[原本]来|当初|还剩|超了|看过|核过|拖"
+)
+_ONLY_TURNS = phrase(
+    f"(?>(?:那么?|还有|再?看看|{BRANCH}|{NAME}|{ITEM}|{DAY}|{NUMBER}|[和跟、的也个条家号边]|[他她]们?|同志|书记|[这那]|说说|，)+)(?:呢|[怎咋]么?样了?)?[？。]?"
+)
+_POINTS = phrase("[他她]们?|[这那][个条是项]|本人")
+_OF_SOMETHING_ELSE = phrase(
+    "[得扣几总]分|多少分|排名|星|请假|的假|到会|出勤|导[出一个]|提醒(?![的过了])|催(?![的过了])|通知(?:一?下|[他她])|转告|换届|多少[人党]|几个人|规定|标准|一般|要是(?!不给)|如果"
+    "|能不能|可不可以|[该应]该?怎么|怎么(?:办|[退销撤]|申请|验收)|电话多少|收到|送达|检查完|查完|谁(?:去|来|负责)?(?:检?查|验)|[各每]个?支部|全院|哪些|哪几"
+)
+_NOT_THAT = phrase(
+    "(?<!是)不是|[说发打]错了|口误|理解错|[别不][用必要]?再?(?:[催发退]|提醒|通知|惊动)|(?:催|提醒)就?(?:算|免|不用)了|慢着"
+)
+_CLAUSE = phrase("[^，。；！？ ]+[，。；！？ ]*")
+_REALLY_ASKS = phrase("有没有|是不是|还是|[谁啥哪]|什么|[了过]没有?(?:$|[，。？ ])|[了过的]吗")
+_SEVERAL = phrase("[和跟与、两俩]")
+_THAT_ONE = phrase("[这那][一两几]?[个条件项份台]|的事")
+_A_SUBJECT, _A_MEETING = phrase("党费|学时|谈[心话]|志愿|述职|总结|申报|评议|补学|签到|活动室|台账"), phrase(EVENT)
+_OF_A_REQUEST = phrase("延|宽限|申请|理由|原因|困难|批|为[啥什]|因为|[原本]来|原定")
+_OF_A_HANDING_IN = phrase("[交报验]|通过|退")
+
+
+def how_surely(said: Said) -> After:
+    if len(said.words) > LONGEST:
+        return After.NOTHING
+    asking = "".join(one for one in _CLAUSE.findall(said.words) if not _NOT_THAT.search(one))
+    if _OF_SOMETHING_ELSE.search(asking.replace("收到通知", "")):
+        return After.NOTHING
+    if _ONLY_TURNS.fullmatch(said.text):
+        return After.BY_THE_WAY if said.words.rstrip("？。").endswith(("呢", "说说", "样", "样了")) else After.NOTHING
+    if not (_ASKS.search(asking) or _TO_SEE.search(asking)):
+        return After.NOTHING
+    if _ONLY_OF_PROBLEMS.search(asking):
+        return After.SURELY
+    return After.PERHAPS if _OF_ITS_COURSE.search(asking) or _TO_SEE.search(asking) else After.BY_THE_WAY
+
+
+def points_at_it(words: str) -> bool:
+    return _POINTS.search(words) is not None or _OF_ITS_COURSE.search(words) is not None
+
+
+def only_wants_to_see(words: str) -> bool:
+    """不是要催，我就看看: of the card that waits."""
+    return _NOT_THAT.search(words) is not None and _TO_SEE.search(words) is not None
+
+
+def is_of_a_request(words: str) -> bool:
+    return _OF_A_REQUEST.search(words) is not None
+
+
+def is_of_a_handing_in(words: str) -> bool:
+    return _OF_A_HANDING_IN.search(words) is not None
+
+
+def only_asks(words: str) -> bool:
+    """Not so 退回去行吗."""
+    return _REALLY_ASKS.search(words) is not None
+
+
+def names_several(words: str) -> bool:
+    return _SEVERAL.search(words) is not None
+
+
+def names_one(words: str) -> bool:
+    """电视那条, 签到表那个"""
+    return _THAT_ONE.search(words) is not None
+
+
+def has_another_subject(said: Said, problems: Sequence[str]) -> bool:
+    """七支部党费交了没, where none of its problems is about dues."""
+    subjects = [*_A_SUBJECT.findall(said.words), *map(said.marks.plain, _A_MEETING.findall(said.text))]
+    return any(all(one not in problem for problem in problems) for one in subjects)
+
+
+def calls(words: str, name: str, others: Iterable[str]) -> bool:
+    """张伟民, 伟民, 张书记; the last only where none of the `others` has that surname."""
+    surname, given = split_name(name)
+    is_his_alone = not any(one.startswith(surname) for one in others)
+    return name in words or (len(given) > 1 and given in words) or (is_his_alone and f"{surname}书记" in words)
