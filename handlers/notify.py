@@ -268,7 +268,8 @@ def _nothing_planned() -> str:
 def _a_word_instead(message: Message, work: Work, why: str = "") -> Reply | Proposal | Question:
     """No reminder of ours says it: his own words go out, or are asked for."""
     words = message.to_pass_on
-    if message.slots.get("what") == "dues" and len(words) <= len("把党费交了吗"):
+    are_no_sentence = len(words) <= len("把党费交了吗") or message.says(DeedCue.ONLY_URGES_AT_LAST)
+    if message.slots.get("what") == "dues" and are_no_sentence:
         words = f"请交{message.today.month}月党费"
     if words:
         kept = {name: message.slots[name] for name in ("names", SEND_AT) if name in message.slots}

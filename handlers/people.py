@@ -9,10 +9,11 @@ from bot.conversation.on_the_card import who_is_on_it
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import branch_of
 from bot.domain import permissions
-from bot.domain.people import OFFICE_NAMES, Office, Person, Role, Status
+from bot.domain.activity import Event
+from bot.domain.people import OFFICE_NAMES, Branch, Office, Person, Role, Status
 from bot.language.exactly.no_such_branch import NO_SUCH_BRANCH
 from bot.language.exactly.of_himself import OWN_GROUP
-from bot.language.exactly.which_ones import WITHOUT_A_POST
+from bot.language.exactly.which_ones import SET_UP, WITHOUT_A_POST
 from bot.language.exactly.whose_post import HIS_POST, OF_THE_ORGAN
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
@@ -110,6 +111,29 @@ def without_a_post(message: Message, work: Work) -> Reply:
         return Reply(f"按名册，{len(roster.branches)}个支部都有{OFFICE_NAMES[office]}。")
     names = wording.listed(lacking[:MOST_BRANCHES]) + "等" * (len(lacking) > MOST_BRANCHES)
     return Reply(f"按名册，没有{OFFICE_NAMES[office]}的支部{len(lacking)}个：{names}。")
+
+
+@routes.on(Intent.WHOAMI, title="支部设置", reads=True, about=SET_UP)
+def set_up(message: Message, work: Work) -> Reply:
+    """Whether there is a committee and how many groups; that is also why some branches have none of their meetings."""
+    del work
+    roster, is_of_committees = message.roster, message.slots["event"] == Event.COMMITTEE_MEETING
+    if message.slots.get("branch") != ALL:
+        named = [one for one in roster.branches if one.name in message.slots.get("branches", ())]
+        return Reply("\n".join(map(_how_it_is_set_up, named or [branch_of(message)])))
+    permissions.require_overseeing(message.sender)
+    without = [one.name for one in roster.branches if not (one.has_committee if is_of_committees else one.groups)]
+    has, has_not = ("设了支委会", "没有设支委会") if is_of_committees else ("分了党小组", "没有分党小组")
+    groups = f"，共{sum(one.groups for one in roster.branches)}个" * (not is_of_committees)
+    names = wording.listed(without[:MOST_BRANCHES]) + "等" * (len(without) > MOST_BRANCHES)
+    others = f"{has_not}的{len(without)}个：{names}。" * bool(without)
+    return Reply(f"按名册，{len(roster.branches) - len(without)}个支部{has}{groups}。{others}")
+
+
+def _how_it_is_set_up(branch: Branch) -> str:
+    committee = "设有支委会" if branch.has_committee else "没有设支委会"
+    groups = f"分{branch.groups}个党小组" if branch.groups else "没有分党小组"
+    return f"按名册，{branch.name}{committee}，{groups}。"
 
 
 @routes.on(Intent.WHOAMI, title="某人的职务", reads=True, about=HIS_POST, in_group=IN_PRIVATE)

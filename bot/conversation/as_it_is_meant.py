@@ -56,6 +56,9 @@ def as_it_is_meant(message: Message) -> Message:
         str(message.slots.get("place", "")), message.text
     ):
         return replace(message, slots={name: one for name, one in message.slots.items() if name != "place"})
+    place = None if message.confirmed else message.slots.get("place")
+    if place and (room := places.as_put_right(place, clean(message.text))) != place:
+        message = replace(message, slots={**message.slots, "place": room})
     if (place := message.slots.get("place")) and (room := places.by_its_name(place)) != place:
         return replace(message, slots={**message.slots, "place": room})
     if (

@@ -11,12 +11,13 @@ from bot.affairs import problems
 from bot.chat import Reply
 from bot.conversation import waiting
 from bot.conversation.asked_along import AnswersAlone
+from bot.conversation.for_others import shown_first
 from bot.conversation.handling import together
 from bot.conversation.hearing import MustWrite
 from bot.conversation.joining import joined
 from bot.conversation.problem_named import branches_called, by_number, by_words, how_it_stands
 from bot.conversation.router import Message
-from bot.conversation.second_try import SecondTry, Tried, or_rather
+from bot.conversation.second_try import Instead, SecondTry, Tried, card_of, or_another_card, or_rather
 from bot.conversation.which_problem import FRESH, likest
 from bot.domain.case import Case, Stage
 from bot.language.context import after_a_problem as words
@@ -55,18 +56,30 @@ def answered(
     if not message.sender.roles & problems.LOOKS_EVERYWHERE:
         return usual()
     said = message.reader.marked(message.text, message.sender, message.at)
-    after = words.how_surely(said)
+    passes = words.ends_in_a_pass(said.words)
+    after = After.SURELY if passes else words.how_surely(said)
     found = _in_question(message, said, after, work) if after else None
     if found is None:
         return usual()
     if not may_write:
         raise MustWrite
+    if passes:
+        return or_another_card(message, usual, partial(_to_be_closed, message, found.cases, work), work)
     told = partial(together, message, _readings(found.cases), work)
     card = waiting.current(message, work)
     if card is not None and words.only_wants_to_see(said.words) and any(_is_on(card, one) for one in found.cases):
         return joined([alone("取消"), told()])
     is_needed = partial(_has_missed_them, found, said, work.cases.open())
     return or_rather(message, usual, [SecondTry(is_needed, told, lambda one: not one.is_refused)], work)
+
+
+def _to_be_closed(message: Message, cases: Sequence[Case], work: Work, usual: Tried) -> Instead | None:
+    """…原件看了，金额一致，可以销号: all that he has checked has hidden the verdict."""
+    is_of_the_visit = [one.slots.get("what") for one in usual.waits] == ["inspected"]
+    if len(cases) != 1 or cases[0].stage is not Stage.SUBMITTED or not (usual.is_poor or is_of_the_visit):
+        return None
+    item = {"number": cases[0].item.number, "guessed": True}
+    return card_of(message, [shown_first(Reading(Intent.VERIFY_ITEM, {"item": item}))], work)
 
 
 def _in_question(message: Message, said: Said, after: After, work: Work) -> InQuestion | None:
@@ -86,6 +99,8 @@ def _in_question(message: Message, said: Said, after: After, work: Work) -> InQu
         is_sure = _names_its_matter(said, found) or all(one in before for one in found)
     elif len(before) == 1 and words.points_at_it(said.words):
         found, is_sure = before, True
+    elif words.is_of_the_requests(said.words):
+        found, is_sure = [one for one in cases if one.request is not None], True
     else:
         return None
     if not found or words.has_another_subject(said, [one.item.problem for one in found]):
@@ -144,7 +159,8 @@ def _has_missed_them(found: InQuestion, said: Said, all_open: Sequence[Case], us
         return False
     if how_it_went.is_a_card(shown):
         may_seem = all(one.intent in _A_QUESTION_MAY_SEEM and WORDS not in one.slots for one in usual.waits)
-        return may_seem and verdict(said) is None and words.only_asks(said.words)
+        asks = verdict(said) is None and words.only_asks(said.words)
+        return may_seem and (asks or words.only_wants_to_see(said.words))
     told = [one for one in all_open if one.item.problem in shown and one.item.branch in shown]
     branches = {one.item.branch for one in found.cases}
     if any(one.item.branch not in branches for one in told):

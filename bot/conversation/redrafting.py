@@ -3,7 +3,7 @@
 from bot.conversation import waiting
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
-from bot.language.cards.drafting.orders import redrafted
+from bot.language.cards.drafting.orders import anew_for_a_row, redrafted
 from bot.language.choice.offering import is_shown_anyway
 from bot.language.context import in_its_words, replies
 from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Sure
@@ -20,8 +20,10 @@ _MAY_BE_A_REMARK = frozenset({Intent.AMEND, Intent.REVOKE, Intent.MOVE_MEETING, 
 
 def with_other_words(message: Message, card: Pending, work: Work) -> Settled | None:
     """Whatever the message would be by itself; all that comes of it is the card once more."""
-    if not card.shown or message.tap or message.intent is Intent.REFUSE_SECRET or len(card.readings) != 1:
+    if not card.shown or message.tap or message.intent is Intent.REFUSE_SECRET:
         return None
+    if len(card.readings) != 1:
+        return _for_one_row(message, card)
 
     def marked(words: str) -> Said:
         return message.reader.marked(words, message.sender, message.at)
@@ -43,6 +45,17 @@ def with_other_words(message: Message, card: Pending, work: Work) -> Settled | N
     return Settled(
         Settles.AMEND, (Reading(shown.intent, {**shown.slots, slot: without_numbers(found.text)}),)
     )
+
+
+def _for_one_row(message: Message, card: Pending) -> Settled | None:
+    """给李娜的是：…; 别发原话，就跟他俩说：…: the row of those whom he names, or the only one with words."""
+    head, words = anew_for_a_row(clean(message.text))
+    shown, named = waiting.waits(card).readings, {one.name for one in message.roster.named_in(head)}
+    rows = [one for one in shown if WORDS in one.slots and named <= set(one.slots.get("names", ()))]
+    if not words or len(rows) != 1 or (named and named != set(rows[0].slots["names"])):
+        return None
+    anew = Reading(rows[0].intent, {**rows[0].slots, WORDS: without_numbers(words)})
+    return Settled(Settles.AMEND, tuple(anew if one is rows[0] else one for one in shown))
 
 
 def _slot_of_its_words(message: Message, shown: Reading) -> str:

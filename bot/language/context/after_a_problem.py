@@ -46,6 +46,8 @@ _NOT_THAT = phrase(
 )
 _CLAUSE = phrase("[^，。；！？ ]+[，。；！？ ]*")
 _REALLY_ASKS = phrase("有没有|是不是|还是|[谁啥哪]|什么|[了过]没有?(?:$|[，。？ ])|[了过的]吗")
+_PASSES = phrase("^(?!.*(?:但|不过|还[没差缺有要]|才|再|如果|要是|的话)).*[，。 ](?:可以|同意|予以|准予|一样|也)?(?:销号|验收通过|通过)[了吧。]*$")
+_THE_REQUESTS = phrase("[这那两几俩][^，。]{0,6}延期")
 _SEVERAL = phrase("[和跟与、两俩]")
 _THAT_ONE = phrase("[这那][一两几]?[个条件项份台]|的事")
 _A_SUBJECT, _A_MEETING = phrase("党费|学时|谈[心话]|志愿|述职|总结|申报|评议|补学|签到|活动室|台账"), phrase(EVENT)
@@ -66,6 +68,15 @@ def how_surely(said: Said) -> After:
     if _ONLY_OF_PROBLEMS.search(asking):
         return After.SURELY
     return After.PERHAPS if _OF_ITS_COURSE.search(asking) or _TO_SEE.search(asking) else After.BY_THE_WAY
+
+
+def ends_in_a_pass(words: str) -> bool:
+    return len(words) <= LONGEST and _PASSES.search(words) is not None
+
+
+def is_of_the_requests(words: str) -> bool:
+    """那两个延期申请批了吗"""
+    return _THE_REQUESTS.search(words) is not None
 
 
 def points_at_it(words: str) -> bool:

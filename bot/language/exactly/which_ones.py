@@ -3,13 +3,13 @@
 from bot.language.exactly.gists import GIST
 from bot.language.exactly.its_point import ItsPoint
 from bot.language.intents import Intent, Reading
-from bot.language.marking.branches import ALL
+from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import EVENT, NAME
+from bot.language.marking.marks import BRANCH, EVENT, NAME
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
-WITHOUT_A_POST = "without_a_post"
+WITHOUT_A_POST, SET_UP = "without_a_post", "set_up"
 _WHICH_TIME = "哪一?[次回]|哪几?个?月"
 _NOT_HELD = "[缺少漏差欠落]了?的?是?|[没未]有?(?:开|上|搞|登记?)的?是?"
 _END = "[的啊呀呢了？?。]*$"
@@ -34,7 +34,24 @@ def _those_not_held(said: Said) -> Reading | None:
     )
 
 
+def _how_it_is_set_up(said: Said) -> Reading:
+    named = [one for one in said.values(BRANCH) if one not in (ALL, OWN)]
+    is_of_all = said.speaker.roles and not named and not said.names_own_branch()
+    branch = ALL if is_of_all else said.branch_name()
+    event = "committee_meeting" if "支委" in said.words else "group_meeting"
+    return reading(Intent.WHOAMI, what=SET_UP, branch=branch, branches=named[1:] and named, event=event, **{GIST: SET_UP})
+
+
 POINTS = (
+    ItsPoint(
+        phrase(
+            "^(?!.*(?:[要需该得]不?[要用]?[设分]|多少人|几个人|规定|可以|[能开]|扣))(?:"
+            "(?=.*(?:[哪吗？几]|是不是|有没有|没有?$|.没.))(?:.*(?:[设分]立?了?|成立)(?:支委会?|党?小组)|.*(?<!会)(?:支委会|党?小组)[设分]了?(?:[没吗]|几))"
+            f"|.*(?:几|多少)个党?小组{_END}|.*支部.*(?:支委会|小组会)的?(?:次数)?(?:怎么|为什么|为啥|咋)都?是?[0零](?![0-9.]))"
+        ),
+        lambda _speaker: True,
+        _how_it_is_set_up,
+    ),
     ItsPoint(
         phrase(
             "^(?:请问|那)?排?(?:最后一名|倒数第一名?|垫底)的?(?:那个)?(?:支部)?的?分?[都是]?(?:[扣丢差]分?在?了?[哪啥什]|为[啥什])"

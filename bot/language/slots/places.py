@@ -28,6 +28,17 @@ def without_its_verb(place: str) -> str:
     return _SAID_BEFORE_IT.sub("", place)
 
 
+_NO_THAT_ONE = phrase(
+    "[，。 …](?:[哦噢啊哎呃]呀?[， ]?)?(?:不对|[说打写]错了)[， ]?(?:应该)?[是在]{0,2}(?P<room>[^，。 不]{2,10}?[室厅庭])(?=$|[，。 ])"
+)
+
+
+def as_put_right(place: str, words: str) -> str:
+    """在五楼会议室学习，啊不对是四楼会议室"""
+    found = _NO_THAT_ONE.search(words.partition(place)[2])
+    return found["room"] if found else place
+
+
 def is_only_why(place: str, words: str) -> bool:
     """推到周四，张书记那天要去中院"""
     before, found, behind = words.rpartition(place) if place else ("", "", "")

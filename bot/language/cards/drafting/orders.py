@@ -322,3 +322,14 @@ def is_of_a_part(text: str, message: str) -> bool:
 def may_be_of_its_words(message: str) -> bool:
     """Of what was not understood: it is no question, and not about when or to whom they go."""
     return len(message) > len("等一下再说") and not mood.asks(message) and "发" not in message
+
+
+_FOR_A_ROW = phrase(
+    "(?!.*(?:另外|还有|再[跟和给加补]|也))(?P<head>[^：]{0,30}?(?:(?:不对|别|不是|错了)[^：]*[说写是]|[的话容](?:应该)?(?:是|[改写换][成为])|就[^：，]{0,8}[说写]))：(?P<words>.{4,})"
+)
+
+
+def anew_for_a_row(message: str) -> tuple[str, str]:
+    """What stands before the colon, and the new words; both empty where he dictates none in the place of others."""
+    found = _FOR_A_ROW.fullmatch(message)
+    return (found["head"], found["words"].rstrip("。")) if found else ("", "")
