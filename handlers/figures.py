@@ -91,7 +91,9 @@ def as_asked(message: Message, what: Tallied, work: Work) -> Counting:
         first, last = date.min, today
     everybody = [one.name for one in message.roster.branches] if may_compare(by, figure) else [by.branch]
     branches = everybody if across is Across.BRANCH else slots.get("branches", everybody)
-    return Counting(work, message.house, by, figure, across, branches, first, last, what.events, what.per_head)
+    return Counting(
+        work, message.house, by, figure, across, branches, first, last, what.events, what.per_head
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,7 +113,10 @@ class FigureTable:
         if self.wanted.keys() & {"mean", "ends", "limits", "order"} == {"mean"} and not self._named:
             return [f"{head}：{in_all}", self._left_out(values) + self._its.basis]
         has_a_mean = len(rows) > 1 and self.of.across not in (Across.PERSON, Across.KIND)
-        return [*self._picked(head, values, mean), in_all * has_a_mean + self._left_out(values) + self._its.basis]
+        return [
+            *self._picked(head, values, mean),
+            in_all * has_a_mean + self._left_out(values) + self._its.basis,
+        ]
 
     def _picked(self, head: str, values: Mapping[str, Fraction], mean: Fraction) -> list[str]:
         told = {label: self._amount(value) for label, value in values.items()}

@@ -122,7 +122,9 @@ def set_up(message: Message, work: Work) -> Reply:
         named = [one for one in roster.branches if one.name in message.slots.get("branches", ())]
         return Reply("\n".join(map(_how_it_is_set_up, named or [branch_of(message)])))
     permissions.require_overseeing(message.sender)
-    without = [one.name for one in roster.branches if not (one.has_committee if is_of_committees else one.groups)]
+    without = [
+        one.name for one in roster.branches if not (one.has_committee if is_of_committees else one.groups)
+    ]
     has, has_not = ("设了支委会", "没有设支委会") if is_of_committees else ("分了党小组", "没有分党小组")
     groups = f"，共{sum(one.groups for one in roster.branches)}个" * (not is_of_committees)
     names = wording.listed(without[:MOST_BRANCHES]) + "等" * (len(without) > MOST_BRANCHES)

@@ -286,4 +286,6 @@ class Counting:
         roster = self.work.people.roster()
         for branch in branches:
             its = [month for whose, month in complete if whose == branch]
-            yield Contribution(branch, Summed(sum(existed(roster.branch(branch), one + A_MONTH_AT_LEAST) for one in its)))
+            yield Contribution(
+                branch, Summed(sum(existed(roster.branch(branch), one + A_MONTH_AT_LEAST) for one in its))
+            )

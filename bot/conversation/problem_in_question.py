@@ -21,7 +21,7 @@ from bot.conversation.second_try import Instead, SecondTry, Tried, card_of, or_a
 from bot.conversation.which_problem import FRESH, likest
 from bot.domain.case import Case, Stage
 from bot.language.context import after_a_problem as words
-from bot.language.context import how_it_went
+from bot.language.context import how_it_went, replies
 from bot.language.context.after_a_problem import After
 from bot.language.context.verdicts import verdict
 from bot.language.exactly.whose_problem import OF_BRANCHES, branches_named
@@ -39,10 +39,14 @@ _A_QUESTION_MAY_SEEM = frozenset({Intent.RETURN_ITEM, Intent.VERIFY_ITEM, Intent
 
 @dataclass(frozen=True, slots=True)
 class InQuestion:
-    """What `is_sure` is told in the place of an answer about something else, too."""
+    """What `is_sure` is told in the place of an answer about something else, too.
+
+    What `is_by_branch` is told without the other branches' problems.
+    """
 
     cases: Sequence[Case]
     is_sure: bool
+    is_by_branch: bool
 
 
 def answered(
@@ -67,7 +71,11 @@ def answered(
         return or_another_card(message, usual, partial(_to_be_closed, message, found.cases, work), work)
     told = partial(together, message, _readings(found.cases), work)
     card = waiting.current(message, work)
-    if card is not None and words.only_wants_to_see(said.words) and any(_is_on(card, one) for one in found.cases):
+    if (
+        card is not None
+        and words.only_wants_to_see(said.words)
+        and any(_is_on(card, one) for one in found.cases)
+    ):
         return joined([alone("取消"), told()])
     is_needed = partial(_has_missed_them, found, said, work.cases.open())
     return or_rather(message, usual, [SecondTry(is_needed, told, lambda one: not one.is_refused)], work)
@@ -97,6 +105,7 @@ def _in_question(message: Message, said: Said, after: After, work: Work) -> InQu
         alike = alike if words.names_several(said.words) else likest(said.words, alike) or alike
         found = _fitting(said, [one for one in alike if one in before] or alike, ())
         is_sure = _names_its_matter(said, found) or all(one in before for one in found)
+        found = found if is_sure else []
     elif len(before) == 1 and words.points_at_it(said.words):
         found, is_sure = before, True
     elif words.is_of_the_requests(said.words):
@@ -105,7 +114,7 @@ def _in_question(message: Message, said: Said, after: After, work: Work) -> InQu
         return None
     if not found or words.has_another_subject(said, [one.item.problem for one in found]):
         return None
-    return InQuestion(found, is_sure or after is After.SURELY)
+    return InQuestion(found, is_sure or after is After.SURELY, bool(named or called))
 
 
 def _before_him(message: Message, cases: Sequence[Case], work: Work) -> list[Case]:
@@ -115,7 +124,8 @@ def _before_him(message: Message, cases: Sequence[Case], work: Work) -> list[Cas
         return urged
     last = work.inbox.last_answer(str(message.address), message.at - FRESH)
     shown = last[0].text if last is not None else ""
-    return [one for one in cases if one.item.problem in shown and one.item.number in shown]
+    numbers = [*replies.numbers_in(shown), *replies.coded_in(shown)] * (not how_it_went.tells_points(shown))
+    return [one for one in cases if one.item.number in numbers]
 
 
 def _is_on(card: Pending, case: Case) -> bool:
@@ -150,12 +160,17 @@ def _readings(cases: Sequence[Case]) -> list[Reading]:
     if len(cases) <= IN_FULL:
         return list(map(how_it_stands, cases))
     first, *others = dict.fromkeys(one.item.branch for one in cases)
-    return [Reading(Intent.QUERY_ITEMS, {"branch": ALL, OF_BRANCHES: [first, *others]} if others else {"branch": first})]
+    return [
+        Reading(
+            Intent.QUERY_ITEMS,
+            {"branch": ALL, OF_BRANCHES: [first, *others]} if others else {"branch": first},
+        )
+    ]
 
 
 def _has_missed_them(found: InQuestion, said: Said, all_open: Sequence[Case], usual: Tried) -> bool:
     shown = usual.reply.text
-    if usual.wrote:
+    if usual.wrote or usual.is_refused or how_it_went.is_withheld(shown):
         return False
     if how_it_went.is_a_card(shown):
         may_seem = all(one.intent in _A_QUESTION_MAY_SEEM and WORDS not in one.slots for one in usual.waits)
@@ -163,8 +178,11 @@ def _has_missed_them(found: InQuestion, said: Said, all_open: Sequence[Case], us
         return may_seem and (asks or words.only_wants_to_see(said.words))
     told = [one for one in all_open if one.item.problem in shown and one.item.branch in shown]
     branches = {one.item.branch for one in found.cases}
-    if any(one.item.branch not in branches for one in told):
-        return True
     if all(one.item.problem in shown for one in found.cases) and not how_it_went.puts_it_aside(shown):
-        return False
-    return found.is_sure or bool(told) or usual.is_poor or how_it_went.has_no_answer(shown)
+        return found.is_by_branch and any(one.item.branch not in branches for one in told)
+    return (
+        found.is_sure
+        or bool(told and not how_it_went.tells_points(shown))
+        or usual.is_poor
+        or how_it_went.has_no_answer(shown)
+    )

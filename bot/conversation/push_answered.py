@@ -33,6 +33,8 @@ from bot.language.slots.nudging import WORDS
 from bot.language.weighed.reasons import reason
 from bot.store.work import Work
 
+BARE_QUESTION = 20
+"""A longer one that names neither leave nor a person is of something else."""
 UNANSWERED, LAST_FEW = timedelta(hours=24), 4
 A_WORD = 7
 """So few characters have no subject of their own."""
@@ -199,7 +201,8 @@ def _to_a_request(it: Answering) -> Understanding | None:
         )
         return _shown(Understanding(tuple(each)))
     if it.stance is Stance.HOW:
-        return _one(Intent.QUERY_MISSING, duty="leave", waiting=names)
+        is_of_it = len(it.said.words) <= BARE_QUESTION or it.said.known() or it.said.says(Cue.LEAVE)
+        return _one(Intent.QUERY_MISSING, duty="leave", waiting=names) if is_of_it else None
     if only_wants_to_know(it.said.words):
         return None
     if it.stance is None and not it.said.known() and not it.said.says(Cue.LEAVE):

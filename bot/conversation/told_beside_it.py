@@ -1,4 +1,7 @@
-"""Where we have no answer to his question, what he has told with it is not passed over [decision 220]."""
+"""Where we have no answer to his question, what he has told with it is not passed over [decision 220].
+
+Else the question is tried without that talk.
+"""
 
 from collections.abc import Callable
 from contextlib import suppress
@@ -14,12 +17,23 @@ from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, tried
 from bot.language.choice.offering import SAY_YES
 from bot.language.context import how_it_went, replies
-from bot.language.context.asked_along import before_his_question
+from bot.language.context.asked_along import before_his_question, his_only_question
 from bot.language.intents import Intent
 from bot.store.work import Work
 
 _OF_HIS_OWN = frozenset(
     {Intent.LEAVE, Intent.LOG_ACTIVITY, Intent.LOG_STUDY, Intent.LOG_TALK, Intent.MAKE_UP}
+)
+_IS_TOLD = _OF_HIS_OWN | {Intent.QUERY_OWN}
+_IS_ASKED = frozenset(
+    {
+        Intent.QUERY_OWN,
+        Intent.QUERY_CALENDAR,
+        Intent.QUERY_ITEMS,
+        Intent.QUERY_MISSING,
+        Intent.WHOAMI,
+        Intent.QUERY_TODO,
+    }
 )
 
 
@@ -37,14 +51,15 @@ def rather_than(
         or waiting.current(message, work)
     ):
         return usual
-    told = before_his_question(message.reader.marked(message.text, message.sender, message.at))
-    read = message.reader.closely(told, message.sender, message.at).readings if told else ()
-    if len(read) != 1 or read[0].intent not in {*_OF_HIS_OWN, Intent.QUERY_OWN}:
-        return usual
-    if not may_write:
-        raise MustWrite
-    with suppress(Unwanted), work.savepoint():
-        return _shown(tried(message, partial(alone, told), work), read[0].intent)
+    said = message.reader.marked(message.text, message.sender, message.at)
+    for words, may_be in ((before_his_question(said), _IS_TOLD), (his_only_question(said), _IS_ASKED)):
+        read = message.reader.closely(words, message.sender, message.at).readings if words else ()
+        if len(read) != 1 or read[0].intent not in may_be:
+            continue
+        if not may_write:
+            raise MustWrite
+        with suppress(Unwanted), work.savepoint():
+            return _shown(tried(message, partial(alone, words), work), read[0].intent)
     return usual
 
 
@@ -52,8 +67,8 @@ def _shown(found: Tried, meant: Intent) -> Reply:
     text = found.reply.text
     if found.wrote or found.is_refused:
         raise Unwanted
-    if found.waits and (how_it_went.is_only_a_card(text) or text.endswith(SAY_YES)):
+    if meant in _IS_TOLD and found.waits and (how_it_went.is_only_a_card(text) or text.endswith(SAY_YES)):
         return found.reply
-    if meant is Intent.QUERY_OWN and not found.waits and replies.is_sure(text):
+    if meant in _IS_ASKED and not found.waits and replies.is_sure(text):
         return joined([Reply(NOT_SURE), found.reply])
     raise Unwanted

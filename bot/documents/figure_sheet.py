@@ -53,7 +53,8 @@ def make(whose: str, title: str, columns: Sequence[Headed], asked: Counting) -> 
         rows,
         wanted,
         title=whose + title,
-        when=wanted.time + f"（截至{wording.day(wanted.today)}）" * (wanted.first < wanted.today < wanted.last),
+        when=wanted.time
+        + f"（截至{wording.day(wanted.today)}）" * (wanted.first < wanted.today < wanted.last),
         size=9,
         least=19,
         is_summed_up=has_a_sum,
@@ -82,7 +83,10 @@ def _cells(of: Counting, counted: dict[str, Summed], labels: Sequence[str]) -> l
         return value if its.unit == "%" else int(value) if are_whole else rounded(value)
 
     if is_a_tick and of.across is Across.BRANCH:
-        return [*(NO_ROW if one is None else IS_IN if one else IS_NOT_IN for one in values[:-1]), cell(values[-1])]
+        return [
+            *(NO_ROW if one is None else IS_IN if one else IS_NOT_IN for one in values[:-1]),
+            cell(values[-1]),
+        ]
     return list(map(cell, values))
 
 

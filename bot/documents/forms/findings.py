@@ -17,9 +17,15 @@ COLUMNS = (
 
 def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     roster = work.people.roster()
-    found = [case for case in cases(work, wanted) if case.item.found_on in wanted and is_such(house, case, wanted)]
+    found = [
+        case for case in cases(work, wanted) if case.item.found_on in wanted and is_such(house, case, wanted)
+    ]
     rows = [_row(house, roster, case) for case in found]
-    return workbook(Listing(LAYOUT.name, COLUMNS, rows, wanted, title=wanted.titled(LAYOUT.name), foot=("检查人", "支部书记")))
+    return workbook(
+        Listing(
+            LAYOUT.name, COLUMNS, rows, wanted, title=wanted.titled(LAYOUT.name), foot=("检查人", "支部书记")
+        )
+    )
 
 
 def cases(work: Work, wanted: WantedDocument) -> list[Case]:
@@ -31,7 +37,9 @@ def is_such(house: House, case: Case, wanted: WantedDocument) -> bool:
     """Where only some are wanted."""
     if wanted.only is OnlyProblems.OVERDUE:
         return case.overdue(house.standard.rectifying, house.calendar, wanted.today) > 0
-    return {OnlyProblems.OPEN: case.open, OnlyProblems.CLOSED: case.stage is Stage.CLOSED}.get(wanted.only, True)
+    return {OnlyProblems.OPEN: case.open, OnlyProblems.CLOSED: case.stage is Stage.CLOSED}.get(
+        wanted.only, True
+    )
 
 
 def _row(house: House, roster: Roster, case: Case) -> list[Cell]:

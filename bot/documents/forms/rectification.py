@@ -28,7 +28,9 @@ def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     rows = [_row(work, house, wanted, roster, case) for case in found]
     again = carried(ITEMS, map(_to_import, found), wanted)
     title = wanted.titled("整改台账")
-    return workbook(Listing("整改台账", COLUMNS, rows, wanted, title, foot=("支部书记", "填表人"), size=10), again)
+    return workbook(
+        Listing("整改台账", COLUMNS, rows, wanted, title, foot=("支部书记", "填表人"), size=10), again
+    )
 
 
 def _concerns(case: Case, wanted: WantedDocument) -> bool:

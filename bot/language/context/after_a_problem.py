@@ -21,7 +21,7 @@ class After(IntEnum):
 
 
 _ASKS = phrase(
-    "[吗么？]|了吧|呢(?:$|[，。 ])|没有?[呀啊]?(?:$|[，。 ])|[啥谁咋哪]|什么|怎[么样]|如何|多[少久]|几[点号天时]|是不是|有没有|还是(?!没|不|开不)|(.)[没不]\\1"
+    "[吗？]|(?<![那这多])么|[交报]了吧|呢(?:$|[，。 ])|没有?[呀啊]?(?:$|[，。 ])|[啥谁咋哪]|什么|怎[么样]|如何|多[少久]|几[点号天时]|是不是|有没有|还是(?!没|不|开不)|(.)[没不]\\1"
 )
 _TO_SEE = phrase(
     "(?<![再去来])看(?:看|一?下|一眼)|[瞅瞧][瞅瞧一下]|查一?下|了解一?下|调出来|说说|[想要只]看(?!了|到|过)|想知道"
@@ -38,19 +38,27 @@ _ONLY_TURNS = phrase(
 )
 _POINTS = phrase("[他她]们?|[这那][个条是项]|本人")
 _OF_SOMETHING_ELSE = phrase(
-    "[得扣几总]分|多少分|排名|星|请假|的假|到会|出勤|导[出一个]|提醒(?![的过了])|催(?![的过了])|通知(?:一?下|[他她])|转告|换届|多少[人党]|几个人|规定|标准|一般|要是(?!不给)|如果"
+    "[得扣几总的]分|分数|多少分|扣|哪个[高低好]|比一|书记是|单子|清单|导|手里|另外|还有哪|哪家|排名|星|请假|的假|到会|出勤|提醒(?![的过了])|催(?![的过了])|通知(?:一?下|[他她])|转告|换届|多少[人党]|几个人|规定|标准|一般|要是(?!不给)|如果"
     "|能不能|可不可以|[该应]该?怎么|怎么(?:办|[退销撤]|申请|验收)|电话多少|收到|送达|检查完|查完|谁(?:去|来|负责)?(?:检?查|验)|[各每]个?支部|全院|哪些|哪几"
+)
+_RULES_ON_IT = phrase(
+    "(?:通过|同意|[准批]给?[了他]|算过了)(?![了过]?(?:没|[吗么]))|不(?:批|给延)|退回[，。 ]|驳回|给他们?延|再宽限|(?:提前|改)到|让他们"
 )
 _NOT_THAT = phrase(
     "(?<!是)不是|[说发打]错了|口误|理解错|[别不][用必要]?再?(?:[催发退]|提醒|通知|惊动)|(?:催|提醒)就?(?:算|免|不用)了|慢着"
 )
 _CLAUSE = phrase("[^，。；！？ ]+[，。；！？ ]*")
 _REALLY_ASKS = phrase("有没有|是不是|还是|[谁啥哪]|什么|[了过]没有?(?:$|[，。？ ])|[了过的]吗")
-_PASSES = phrase("^(?!.*(?:但|不过|还[没差缺有要]|才|再|如果|要是|的话)).*[，。 ](?:可以|同意|予以|准予|一样|也)?(?:销号|验收通过|通过)[了吧。]*$")
+_PASSES = phrase(
+    "^(?!.*(?:但|不过|还[没差缺有要]|才|再|如果|要是|的话)).*[，。 ](?:可以|同意|予以|准予|一样|也)?(?:销号|验收通过|通过)[了吧。]*$"
+)
 _THE_REQUESTS = phrase("[这那两几俩][^，。]{0,6}延期")
 _SEVERAL = phrase("[和跟与、两俩]")
 _THAT_ONE = phrase("[这那][一两几]?[个条件项份台]|的事")
-_A_SUBJECT, _A_MEETING = phrase("党费|学时|谈[心话]|志愿|述职|总结|申报|评议|补学|签到|活动室|台账"), phrase(EVENT)
+_A_SUBJECT, _A_MEETING = (
+    phrase("党费|学时|谈[心话]|志愿|述职|总结|申报|评议|补学|签到|活动室|台账"),
+    phrase(EVENT),
+)
 _OF_A_REQUEST = phrase("延|宽限|申请|理由|原因|困难|批|为[啥什]|因为|[原本]来|原定")
 _OF_A_HANDING_IN = phrase("[交报验]|通过|退")
 
@@ -59,10 +67,14 @@ def how_surely(said: Said) -> After:
     if len(said.words) > LONGEST:
         return After.NOTHING
     asking = "".join(one for one in _CLAUSE.findall(said.words) if not _NOT_THAT.search(one))
-    if _OF_SOMETHING_ELSE.search(asking.replace("收到通知", "")):
+    if _OF_SOMETHING_ELSE.search(asking.replace("收到通知", "")) or _RULES_ON_IT.search(asking):
         return After.NOTHING
     if _ONLY_TURNS.fullmatch(said.text):
-        return After.BY_THE_WAY if said.words.rstrip("？。").endswith(("呢", "说说", "样", "样了")) else After.NOTHING
+        return (
+            After.BY_THE_WAY
+            if said.words.rstrip("？。").endswith(("呢", "说说", "样", "样了"))
+            else After.NOTHING
+        )
     if not (_ASKS.search(asking) or _TO_SEE.search(asking)):
         return After.NOTHING
     if _ONLY_OF_PROBLEMS.search(asking):
@@ -120,4 +132,6 @@ def calls(words: str, name: str, others: Iterable[str]) -> bool:
     """张伟民, 伟民, 张书记; the last only where none of the `others` has that surname."""
     surname, given = split_name(name)
     is_his_alone = not any(one.startswith(surname) for one in others)
-    return name in words or (len(given) > 1 and given in words) or (is_his_alone and f"{surname}书记" in words)
+    return (
+        name in words or (len(given) > 1 and given in words) or (is_his_alone and f"{surname}书记" in words)
+    )

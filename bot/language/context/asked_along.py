@@ -150,6 +150,19 @@ def before_his_question(said: Said) -> str:
     return _without_a_joint(told) if is_told else ""
 
 
+def his_only_question(said: Said) -> str:
+    """Behind talk; empty where he asks twice, supposes something, or the question leans on the talk."""
+    clauses = _CLAUSE.findall(said.words)
+    asking = [one.strip("，。； ") for one in clauses if _asks(one)]
+    is_whole = len(asking) == 1 < len(clauses) and not _LEANS_ON_THE_TALK.search(asking[0])
+    return asking[0] if is_whole and not mood.supposes(said.words) and not mood.forwarded(said.words) else ""
+
+
+_LEANS_ON_THE_TALK = phrase(
+    "^.{0,5}$|[这那](?![周星礼]|个?(?:月|星期|季度))|[他她它]|^[还也又就都能可要会算是有怎咋在得该]"
+)
+
+
 def _with_a_lookup(said: Said, clauses: Sequence[str]) -> Iterator[Halves]:
     """…，学时也查下. Behind words for others, 看看整改情况 may be more of them [decision 214]."""
     for at in (len(clauses) - 1, 0) if len(clauses) > 1 else ():

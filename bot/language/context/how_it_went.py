@@ -172,6 +172,10 @@ def puts_it_off(shown: str) -> bool:
     return shown.startswith("好的，先不办")
 
 
+def tells_points(shown: str) -> bool:
+    return "已扣" in its_head(shown)
+
+
 def puts_it_aside(shown: str) -> bool:
     """It names a problem only to say that it is left open, or to ask which is meant."""
     return "先不决定" in shown or shown.startswith("请问是哪一条")

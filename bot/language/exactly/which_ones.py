@@ -39,7 +39,9 @@ def _how_it_is_set_up(said: Said) -> Reading:
     is_of_all = said.speaker.roles and not named and not said.names_own_branch()
     branch = ALL if is_of_all else said.branch_name()
     event = "committee_meeting" if "支委" in said.words else "group_meeting"
-    return reading(Intent.WHOAMI, what=SET_UP, branch=branch, branches=named[1:] and named, event=event, **{GIST: SET_UP})
+    return reading(
+        Intent.WHOAMI, what=SET_UP, branch=branch, branches=named[1:] and named, event=event, **{GIST: SET_UP}
+    )
 
 
 POINTS = (

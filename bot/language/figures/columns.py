@@ -82,6 +82,7 @@ _MEASURED = {
     (Quantity.TALKS, "share"): Quantity.TALKED,
 }
 _PER_HEAD = figures.KEPT[figures.Across.PERSON] - figures.RATES - {Quantity.HOURS}
+_BINDS = ("", "的", "多少", "了多少")
 _CLAUSE = phrase("[^，。；！？ ]+")
 _AWAY = "[去删拿划撤]掉|删|不[要用必需]|别(?![的光人一])|[不没]用|换成|改成"
 _STRUCK = phrase(f"^(?:把|那)?(?P<first>.+?)(?:{_AWAY})|(?:{_AWAY})(?<![换改]成)(?P<then>.+)")
@@ -122,7 +123,7 @@ def _in_a_row(said: Said, text: str) -> Columns:
         events = THREE_AND_ONE if kind == "three_and_one" else ()
         if kind == "event":
             events = tuple(filter(None, [said.marks.value(word[0]).event]))
-        row.takes(kind, events, is_next=text[end : word.start()] in ("", "的"))
+        row.takes(kind, events, is_next=text[end : word.start()] in _BINDS)
         end = word.end()
     return row.columns()
 

@@ -30,10 +30,13 @@ _NOT_MEANT = phrase(
 )
 _IS_SOMETHING_ELSE = phrase(
     "提醒|催(?![材数])|通知(?!说)|转告|[让叫请](?:他们|其)[^，。]{0,6}(?:抓|补|交|整改)|[下记开]一?[个条]问题|同意|批准|[怎咋]么[算定排]|算不算|算[^，。]{1,3}还是|为什么|为啥"
+    "|规定|最多[能可得]|没有?[开上搞](?![0-9])|哪[一几]?[类种项方]|达标|排名[和跟、]|[和跟、][^，。]{0,4}排名"
     "|扣[^，。]{0,3}分|[积得总]分|星|党小?组(?![在会要])|哪[些个几]?[位人]|党员是谁|我们支部|本支部|咱们?支部"
 )
 _HOW_MANY = phrase(f"(?:前|后|倒数前?|哪|那|[的挑这])({N})(?:[个名家位]|$|[的是，。 ])|({N})个党?支部")
 _WHICH_ONES = phrase("哪[几些]|的几[个家]")
+_PICKS_NOTHING = phrase("最好(?!的|是哪|$)")
+_OF_ONE_ROUND = phrase("[这本上]一?[次轮回](?:的|季度)?(?:[检督]?查|，)")
 _IN_ORDER = phrase("排(?:一?[下排]|出来|个(?:先后|[名序队行榜]))|什么顺序|拉个排行")
 _NOT_EVEN = phrase("连?一半都[没不]|没上(?=[0-9])")
 _PICKS = frozenset({*End, *figures.BEYOND, "between", "in_order", "downwards", "upwards"})
@@ -43,7 +46,9 @@ _GOES_ON = phrase("我(?:[说问要]的是|是[想问要]|想?要)|只[要看]|[
 
 def asked(said: Said, usual: Understanding) -> Reading | None:
     """Of whoever oversees all branches; not where it is surely a deed."""
-    is_a_deed = usual.sure is Sure.QUITE and any(one.intent in WRITES - {Intent.NOTIFY} for one in usual.readings)
+    is_a_deed = usual.sure is Sure.QUITE and any(
+        one.intent in WRITES - {Intent.NOTIFY} for one in usual.readings
+    )
     if not said.speaker.roles or not MAY_PICK.search(said.words) or (is_a_deed and not said.puts_a_question):
         return None
     with suppress(Unclear):
@@ -77,16 +82,37 @@ def _reading(said: Said, *, is_of_branches: bool = False) -> Reading | None:
         return None
     what = _figure(meant, [one for one, _ in picking])
     picks = _all_of([pick for _, pick in picking], meant)
+    is_in_one_clause = any(named_in(one).wanted for one, _ in picking)
+    if not (is_in_one_clause or picks.keys() - {"order"} or _is_to_be_ordered(clauses, picking[-1][0])):
+        return None  # 排名给我，没销号的问题也给我
     unit = picks.pop("unit", "")
     if what.figure in figures.OF_POINTS or (unit and (unit == "share") != (what.figure in figures.RATES)):
         return None
-    slots = {"figure": what.figure, "events": list(what.events), "per_head": what.per_head, "period": _time(clauses)}
-    is_in_one_clause = any(named_in(one).wanted for one, _ in picking)
-    slots |= {**picks, "across": Across.BRANCH, UNKNOWN: not is_in_one_clause and len(named_in(meant).wanted) > 1}
+    slots = {
+        "figure": what.figure,
+        "events": list(what.events),
+        "per_head": what.per_head,
+        "period": _time(clauses),
+    }
+    is_a_guess = bool(
+        _OF_ONE_ROUND.search(meant.words) or (not is_in_one_clause and named_in(meant).wanted[1:])
+    )
+    slots |= {
+        **picks,
+        "across": Across.BRANCH,
+        UNKNOWN: is_a_guess,
+    }
     return as_a_reading({name: one for name, one in slots.items() if one})
 
 
+def _is_to_be_ordered(clauses: list[Said], ordering: Said) -> bool:
+    """各家讲了几堂党课，排个队: the figure stands before the order."""
+    before = clauses[: clauses.index(ordering)]
+    return _IN_ORDER.search(ordering.words) is not None and any(named_in(one).wanted for one in before)
+
+
 def _pick(clause: Said) -> Parts:
+    clause = clause.part(_PICKS_NOTHING.sub("", clause.text))
     words: Words = {kind: its for kind, its in among_other_words(clause).items() if kind in _PICKS}
     if _NOT_EVEN.search(clause.words):
         bound = "50" if "一半" in clause.words else amount(clause.words.partition("没上")[2][:3])

@@ -18,16 +18,14 @@ from bot.language.phrase import phrase
 SHEET = "sheet"
 LONGEST_CHANGE = 40
 _A_FILE = "(?i:excel|xlsx?|wps|sheet)|表格|电子[版表]|文件|附件|下载|[导倒][出成]|导(?:一?[下份个张]|表|给)|(?:^|重新|[帮给]我|请|麻烦)导(?![致入向师])"
-_A_TABLE = (
-    "[个张份成出拉做制要有的一]表(?![扬彰态现示决])|(?:统计|一览|汇总|对比|排[名行]|人数|[报总大])表|^表(?![扬彰上里我先])"
-)
+_A_TABLE = "[个张份成出拉做制要有的一]表(?![扬彰态现示决])|(?:统计|一览|汇总|对比|排[名行]|人数|[报总大])表|^表(?![扬彰上里我先])"
 MAY_WANT_ONE = phrase(f"{_A_FILE}|{_A_TABLE}")
 _NOT_WANTED = phrase(
     "(?:不[用要是]|(?<![分区个])别(?![光的]))[^，。 ]*|[^，。 ]*(?:不用[导发]|我有了|我自己[做数]|我在填|表上有|崩了|白算)[^，。 ]*"
     "|(?<=支部)一行|一个支部[^，。 导]*"
 )
 _A_FORM = phrase(
-    "台账|名[册单]|考勤表|登记[表簿本]|明细|星|评分表|签到|记录|清单|完成情况表|换届|[导发]出?(?:检查)?通报|述职报告|学时表|八有"
+    "哪些(?!支部)|台账|名[册单]|考勤表|登记[表簿本]|明细|星|评分表|签到|记录|清单|完成情况表|换届|[导发]出?(?:检查)?通报|述职报告|学时表|八有"
 )
 _MAY_BE_A_FORM = phrase("登记|评分|材料|一页")
 _IS_NO_WISH = phrase(
@@ -50,8 +48,12 @@ _WHAT_IT_IS_FOR = phrase("[^，。 ]*(?:要用|会上要?发|着下去检查|开
 _PUTS_IT_RIGHT = phrase("^.*(?:不对|[说打]错了|看不出)")
 _SAY_WHOSE = frozenset({"time", "named", Across.BRANCH, "of_all"})
 _ADDS = phrase("[加添补漏]|[带放列算写][上进]|还[想要得缺差]|也[要放带列]")
-_CHANGES_IT = phrase(f"{_ADDS.pattern}|[列栏去删换改只]|不[要用对是]|别|[说打]错|再来|也来|照这|要.{{2,4}}的。?$")
-_IS_ANOTHER_MATTER = phrase(f"{NAME}|{DAY}|[：？吗哪谁]|补[登记录学]|我[要想得]?请|为什么|[怎咋]么|批|[几多][个少次].?$")
+_CHANGES_IT = phrase(
+    f"{_ADDS.pattern}|[列栏去删换改只]|不[要用对是]|别|[说打]错|再来|也来|照这|要.{{2,4}}的。?$"
+)
+_IS_ANOTHER_MATTER = phrase(
+    f"{NAME}|{DAY}|[：？吗哪谁]|补[登记录学]|我[要想得]?请|为什么|[怎咋]么|批|[几多][个少次].?$"
+)
 
 
 class Wanted(NamedTuple):
@@ -186,7 +188,9 @@ def _whose(said: Said) -> Parts:
     if _PUTS_IT_RIGHT.search(said.words) and "time" in words:
         words["time"] = words["time"][-1:]
     found = parts_of(said, words)
-    times = [one for one in found.pop("times", ()) if one["from"] != one["to"]]  # a day tells when it is needed
+    times = [
+        one for one in found.pop("times", ()) if one["from"] != one["to"]
+    ]  # a day tells when it is needed
     if any(one != times[0] for one in times):
         raise Unclear
     if "branches" not in found and "across" not in found and each:
@@ -204,10 +208,14 @@ def _as_a_reading(wanted: Wanted) -> Reading | None:
     if columns == OF_A_FORM["dues"] and of["across"] in (Across.BRANCH, Across.MONTH):
         of |= {"across": Across.BRANCH, "each": Across.MONTH}
     across = Across(of["across"])
-    if across in (Across.PERSON, Across.NOTHING) or (across is Across.BRANCH and len(of.get("branches", "..")) == 1):
+    if across in (Across.PERSON, Across.NOTHING) or (
+        across is Across.BRANCH and len(of.get("branches", "..")) == 1
+    ):
         return None
     only = columns[0] if len(columns) == 1 else None
-    if only and (only.figure in figures.OF_POINTS or (only.figure is Quantity.HELD and len(only.events) != 1)):
+    if only and (
+        only.figure in figures.OF_POINTS or (only.figure is Quantity.HELD and len(only.events) != 1)
+    ):
         return None
     if any(one.figure not in figures.KEPT[across] for one in columns):
         return None
