@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import datetime, time
+from datetime import datetime, time, timedelta
 
 from bot import wording
 from bot.affairs import own_reminders
@@ -13,6 +13,7 @@ from bot.conversation.slots import day_of
 from bot.language.exactly.reminding import OR_ELSE_OF
 from bot.language.intents import Intent, Slots
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.store.promises import Promise
 from bot.store.work import Work
 
@@ -48,6 +49,9 @@ def remind_me(message: Message, work: Work) -> Reply | Proposal | Question:
     moment = datetime.combine(
         day or message.today, time.fromisoformat(message.slots.get("time", UNSAID)), message.at.tzinfo
     )
+    if moment <= message.at and moment.date() == message.today and message.says(Cue.AGAIN_AND_AGAIN):
+        moment += timedelta(days=7 if day is not None and message.says(DeedCue.EVERY_WEEK) else 1)
+        message = replace(message, slots={**message.slots, "date": moment.date().isoformat()})
     if not message.at < moment <= message.at + own_reminders.FARTHEST:
         return Reply(
             f"{wording.moment(moment)}{'已经过了' if moment <= message.at else '太远了'}，没有定提醒。请连日期和钟点再说一遍。"

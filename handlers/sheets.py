@@ -48,13 +48,17 @@ def send_sheet(message: Message, work: Work) -> Reply:
     headed = [figure_sheet.Headed(*one) for of in shown for one in _times(message, of, asked)]
     whose, names = FigureName(asked).whose or "各支部", _names(shown)
     title = _TITLES.get(columns) or f"{names if not shown[3:] else '有关数据'}统计表"
-    made = figure_sheet.make(whose, title, headed, asked) if shown else None
+    with_names = "secretaries" in message.slots and asked.across is Across.BRANCH
+    made = figure_sheet.make(whose, title, headed, asked, with_secretaries=with_names) if shown else None
     when = FigureName(replace(asked, figure=figures.Quantity.HELD)).when
     rated = [_ARE_RATED] * (shown != wanted)
     if made is None:
         return Reply("".join(rated) or f"{whose}{when}{names}：没有登记。")
     each = {Across.MONTH: "每月", Across.QUARTER: "每季度"}.get(message.slots.get("each", ""), "")
-    lines = [f"{whose}{when}{each}{title}，请查收文件。", *[f"栏目：{names}。"] * bool(shown[3:])]
+    lines = [
+        f"{whose}{when}{each}{title}，请查收文件。",
+        *[f"栏目：{'书记、' * with_names}{names}。"] * bool(shown[3:] or with_names),
+    ]
     how = "各栏的算法在第二页。要加一栏或去掉一栏，直接说就行。" if shown[1:] else FigureName(asked).basis
     return Reply("\n".join([*lines, *rated, how]), document=made)
 

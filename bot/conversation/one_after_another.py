@@ -18,6 +18,7 @@ from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, tried
 from bot.language.context import how_it_went, sentences, several_asked
 from bot.language.context.sentences import Sentence, Width
+from bot.language.figures.sheet import SHEET
 from bot.language.intents import (
     WRITES,
     Intent,
@@ -192,6 +193,7 @@ def may_be_several(heard: Heard, work: Work) -> bool:
         or several_asked.may_be_several(incoming.text)
         or _as_catchwords(heard)
     )
-    if incoming.quoted or incoming.attachment or not has_parts:
+    is_a_sheet = any(one.slots.get("what") == SHEET for one in heard.sense.understanding.readings)
+    if incoming.quoted or incoming.attachment or not has_parts or is_a_sheet:
         return False
     return is_typed_to_us(incoming, heard.sense.understanding) and not work.pending.get(str(incoming.address))

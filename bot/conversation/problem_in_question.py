@@ -14,6 +14,7 @@ from bot.conversation.asked_along import AnswersAlone
 from bot.conversation.for_others import shown_first
 from bot.conversation.handling import together
 from bot.conversation.hearing import MustWrite
+from bot.conversation.in_doubt import NOT_SURE
 from bot.conversation.joining import joined
 from bot.conversation.problem_named import branches_called, by_number, by_words, how_it_stands
 from bot.conversation.router import Message
@@ -69,7 +70,11 @@ def answered(
         raise MustWrite
     if passes:
         return or_another_card(message, usual, partial(_to_be_closed, message, found.cases, work), work)
-    told = partial(together, message, _readings(found.cases), work)
+
+    def told() -> Reply:
+        reply = together(message, _readings(found.cases), work)
+        return reply if found.is_sure or after > After.BY_THE_WAY else joined([Reply(NOT_SURE), reply])
+
     card = waiting.current(message, work)
     if (
         card is not None
@@ -93,21 +98,19 @@ def _to_be_closed(message: Message, cases: Sequence[Case], work: Work, usual: Tr
 def _in_question(message: Message, said: Said, after: After, work: Work) -> InQuestion | None:
     cases = work.cases.open()
     before = _before_him(message, cases, work)
-    if after is After.BY_THE_WAY and not before and not words.names_one(said.words):
-        return None
     named, called = branches_named(said), branches_called(message, said, cases)
     if numbered := by_number(said, cases):
         found, is_sure = numbered, after > After.PERHAPS or not said.event()
     elif branches := list(dict.fromkeys([*named, *called])):
         found = [one for branch in branches for one in _of_a_branch(said, branch, cases, before)]
-        is_sure = bool(called or before) or _names_its_matter(said, found)
+        is_sure = bool(before or (called and after > After.BY_THE_WAY)) or _names_its_matter(said, found)
     elif alike := by_words(said.words, cases):
         alike = alike if words.names_several(said.words) else likest(said.words, alike) or alike
         found = _fitting(said, [one for one in alike if one in before] or alike, ())
         is_sure = _names_its_matter(said, found) or all(one in before for one in found)
         found = found if is_sure else []
-    elif len(before) == 1 and words.points_at_it(said.words):
-        found, is_sure = before, True
+    elif len(before) == 1:
+        found, is_sure = before, words.points_at_it(said.words)
     elif words.is_of_the_requests(said.words):
         found, is_sure = [one for one in cases if one.request is not None], True
     else:
@@ -170,11 +173,13 @@ def _readings(cases: Sequence[Case]) -> list[Reading]:
 
 def _has_missed_them(found: InQuestion, said: Said, all_open: Sequence[Case], usual: Tried) -> bool:
     shown = usual.reply.text
-    if usual.wrote or usual.is_refused or how_it_went.is_withheld(shown):
+    asks = verdict(said) is None and words.only_asks(said.words)
+    if usual.wrote or (not asks and (usual.is_refused or how_it_went.is_withheld(shown))):
         return False
     if how_it_went.is_a_card(shown):
-        may_seem = all(one.intent in _A_QUESTION_MAY_SEEM and WORDS not in one.slots for one in usual.waits)
-        asks = verdict(said) is None and words.only_asks(said.words)
+        may_seem = all(one.intent in _A_QUESTION_MAY_SEEM for one in usual.waits)
+        if any(WORDS in one.slots for one in usual.waits) and words.has_words_passed_on(said.words):
+            return False
         return may_seem and (asks or words.only_wants_to_see(said.words))
     told = [one for one in all_open if one.item.problem in shown and one.item.branch in shown]
     branches = {one.item.branch for one in found.cases}

@@ -34,7 +34,9 @@ class Headed(NamedTuple):
     time: str = ""
 
 
-def make(whose: str, title: str, columns: Sequence[Headed], asked: Counting) -> Document | None:
+def make(
+    whose: str, title: str, columns: Sequence[Headed], asked: Counting, *, with_secretaries: bool
+) -> Document | None:
     """Of the rows and the time that are `asked` for; None where nothing is on record."""
     counted = [one.of.rows() for one in columns]
     if not any(counted):
@@ -46,6 +48,11 @@ def make(whose: str, title: str, columns: Sequence[Headed], asked: Counting) -> 
     rows += [[None, "合计", *(one[-1] for one in cells)]] * has_a_sum
     is_of_one = len({(one.of.figure, one.of.events) for one in columns}) == 1
     heads = [Column(_heading(one, is_of_one=is_of_one), 5 if columns[3:] else 10) for one in columns]
+    if with_secretaries and has_a_sum:
+        heads.insert(0, Column("书记", 6))
+        for row in rows:
+            secretary = asked.work.people.roster().secretary(str(row[1]), asked.work.today)
+            row.insert(2, secretary.name if secretary else "")
     wanted = _wanted(asked)
     listing = Listing(
         "统计表",
@@ -74,7 +81,7 @@ def _cells(of: Counting, counted: dict[str, Summed], labels: Sequence[str]) -> l
     """Rounded as in the chat; last of all their sum, or the rate of all together."""
     its, is_a_tick = FigureName(of), of.figure is Quantity.DUES and of.first.month == of.last.month
     in_all = None if of.figure in figures.OF_POINTS or not counted else sum(counted.values(), Summed())
-    values = [one and its.as_shown(one.value) for one in (*map(counted.get, labels), in_all)]
+    values = [None if one is None else its.as_shown(one.value) for one in (*map(counted.get, labels), in_all)]
     are_whole = all(one is None or one.denominator == 1 for one in values)
 
     def cell(value: Fraction | None) -> Cell:

@@ -15,7 +15,7 @@ class After(IntEnum):
     """How surely it is a problem that is asked after, once one is known that it might be."""
 
     NOTHING = 0
-    BY_THE_WAY = 1  # only behind an answer about problems
+    BY_THE_WAY = 1  # behind an answer about problems, or where no other is found
     PERHAPS = 2
     SURELY = 3
 
@@ -24,35 +24,38 @@ _ASKS = phrase(
     "[吗？]|(?<![那这多])么|[交报]了吧|呢(?:$|[，。 ])|没有?[呀啊]?(?:$|[，。 ])|[啥谁咋哪]|什么|怎[么样]|如何|多[少久]|几[点号天时]|是不是|有没有|还是(?!没|不|开不)|(.)[没不]\\1"
 )
 _TO_SEE = phrase(
-    "(?<![再去来])看(?:看|一?下|一眼)|[瞅瞧][瞅瞧一下]|查一?下|了解一?下|调出来|说说|[想要只]看(?!了|到|过)|想知道"
+    "(?<![再去来])看(?:看|一?下|一眼)|[瞅瞧][瞅瞧一下]|查一?下|了解一?下|调出来|说说|[想要只]看(?!了|到|过)|想知道|[给来]我?看|只看|查看|念念|来龙去脉|详[情细]|现状|状态|经办人|提交时间"
 )
 _ONLY_OF_PROBLEMS = phrase(
     "延(?!续|迟)|宽限|(?<![经考检实体])验(?:收|过|了|没)|整改|销号|退回|重[交报新]|又[交报]|原定|期限|[到逾超过]期|截止|限的"
 )
 _OF_ITS_COURSE = phrase(
     "[交报](?:了|没|上来|的|过|结果)|提交|申请|理由|原因|困难|为[啥什]|因为|[批过](?:了[没吗]|没|下来)|结论|进[展度]|动静|到哪一?步|卡在"
-    "|[怎咋]么(?:[说写讲改弄]|解释)|[说写讲]的?了?些?(?:啥|什么)|原话|改[得了好完]|补[了上齐]|修[好了]|落实|[原本]来|当初|还剩|超了|看过|核过|拖"
+    "|[怎咋]么(?:[说写讲改弄]|解释)|[说写讲]的?了?些?(?:啥|什么)|原话|填的|认可|[办了]结|解决|生效|推迟|顺延|答复|意见|改[得了好完]|补[了上齐]|修[好了]|落实|[原本]来|当初|还剩|超了|看过|核过|拖"
 )
 _ONLY_TURNS = phrase(
     f"(?>(?:那么?|还有|再?看看|{BRANCH}|{NAME}|{ITEM}|{DAY}|{NUMBER}|[和跟、的也个条家号边]|[他她]们?|同志|书记|[这那]|说说|，)+)(?:呢|[怎咋]么?样了?)?[？。]?"
 )
 _POINTS = phrase("[他她]们?|[这那][个条是项]|本人")
 _OF_SOMETHING_ELSE = phrase(
-    "[得扣几总的]分|分数|多少分|扣|哪个[高低好]|比一|书记是|单子|清单|导|手里|另外|还有哪|哪家|排名|星|请假|的假|到会|出勤|提醒(?![的过了])|催(?![的过了])|通知(?:一?下|[他她])|转告|换届|多少[人党]|几个人|规定|标准|一般|要是(?!不给)|如果"
+    "[得扣几总的]分|分数|多少分|扣|哪个[高低好]|比一|书记是|单子|清单|导|我手里还|另外|还有哪|哪家|排名|星|请假|的假|到会|出勤|提醒(?![的过了])|催(?![的过了])|通知(?:一?下|[他她])|转告|换届|多少[人党]|几个人|规定|标准|一般|要是(?!不给)|如果"
     "|能不能|可不可以|[该应]该?怎么|怎么(?:办|[退销撤]|申请|验收)|电话多少|收到|送达|检查完|查完|谁(?:去|来|负责)?(?:检?查|验)|[各每]个?支部|全院|哪些|哪几"
 )
 _RULES_ON_IT = phrase(
     "(?:通过|同意|[准批]给?[了他]|算过了)(?![了过]?(?:没|[吗么]))|不(?:批|给延)|退回[，。 ]|驳回|给他们?延|再宽限|(?:提前|改)到|让他们"
 )
 _NOT_THAT = phrase(
-    "(?<!是)不是|[说发打]错了|口误|理解错|[别不][用必要]?再?(?:[催发退]|提醒|通知|惊动)|(?:催|提醒)就?(?:算|免|不用)了|慢着"
+    "(?<!是)不是|[说发打]错了|口误|手滑|复制错|理解错|当我没说|不准|没有[^，。]{2}的意思|(?:[别不]|无需|用不着|不需要)[用必要该]?再?我?(?:[催发退]|提醒|通知|惊动)|(?:催|提醒)就?(?:算|免|不用)了|慢着"
 )
 _CLAUSE = phrase("[^，。；！？ ]+[，。；！？ ]*")
-_REALLY_ASKS = phrase("有没有|是不是|还是|[谁啥哪]|什么|[了过]没有?(?:$|[，。？ ])|[了过的]吗")
+_REALLY_ASKS = phrase("有没有|(.)[没不]\\1|还是|[谁啥哪]|什么|[了过]没有?(?:$|[，。？ ])|[了过的]吗")
 _PASSES = phrase(
     "^(?!.*(?:但|不过|还[没差缺有要]|才|再|如果|要是|的话)).*[，。 ](?:可以|同意|予以|准予|一样|也)?(?:销号|验收通过|通过)[了吧。]*$"
 )
 _THE_REQUESTS = phrase("[这那两几俩][^，。]{0,6}延期")
+_PASSES_ON = phrase(
+    "告诉(?!我)|转[告达]|问[问一下他她]|[跟和给][^，。我]{1,6}[说讲]|通知|[让叫请催]|捎|带.?话|："
+)
 _SEVERAL = phrase("[和跟与、两俩]")
 _THAT_ONE = phrase("[这那][一两几]?[个条件项份台]|的事")
 _A_SUBJECT, _A_MEETING = (
@@ -113,6 +116,10 @@ def only_asks(words: str) -> bool:
     return _REALLY_ASKS.search(words) is not None
 
 
+def has_words_passed_on(words: str) -> bool:
+    return _PASSES_ON.search(words) is not None
+
+
 def names_several(words: str) -> bool:
     return _SEVERAL.search(words) is not None
 
@@ -133,5 +140,7 @@ def calls(words: str, name: str, others: Iterable[str]) -> bool:
     surname, given = split_name(name)
     is_his_alone = not any(one.startswith(surname) for one in others)
     return (
-        name in words or (len(given) > 1 and given in words) or (is_his_alone and f"{surname}书记" in words)
+        name in words
+        or (len(given) > 1 and given in words)
+        or (is_his_alone and any(one in words for one in (f"{surname}书记", f"老{surname}", f"小{surname}")))
     )

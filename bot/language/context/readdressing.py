@@ -68,6 +68,9 @@ _CHANGES = tuple(
         ),
     )
 )
+_NOT_THOSE_NAMED = phrase(
+    ".*[，。 ](?:[这那][两几三][位个]人?|[他她]们?[俩仨]?)(?:同志)?就?(?:不[必用要]|别)再?(?:通知|发|告诉)了?[吧啊。]*"
+)
 _OF_SENDING = phrase(_TO)
 _IN_ITS_PLACE = phrase("(?:不对，?){0,2}(?:改[成为]|换成|应该是)：([\\s\\S]{2,300})")
 _ONE_MORE = phrase(
@@ -96,6 +99,10 @@ def readdressed(said: Said, card: Reading) -> Reading | None:
         return Reading(card.intent, {**card.slots, WORDS: words})
     if said.asks or len(said.words) > LONGEST:
         return None
+    if _NOT_THOSE_NAMED.fullmatch(said.words) and (names := [one.name for one in said.known()]):
+        but = list(dict.fromkeys([*card.slots.get(BUT, ()), *names]))
+        are_many = "names" not in card.slots
+        return Reading(card.intent, to_these(card.slots, circles_of(card.slots), but)) if are_many else None
     whom: _Whom | None = _Whom(circles_of(card.slots), card.slots.get(BUT, ()))
     at = 0
     while whom is not None and at < len(said.words):

@@ -173,7 +173,7 @@ def _period(said: Said, document: str) -> dict[str, str] | None:
 _POINTS_BACK = phrase("他们|该支部|同一|[这那][个些天次回]|还是|一并|配套")
 _THE_SAME_TIME = phrase("同一?(?:时间|期)|[这那][天次回]|照此|这[个些]")
 _OF_PROBLEMS = frozenset({"findings", "rectification"})
-_ONLY_THOSE = phrase("^(?!.*[哪谁几吗？]).*(?:只[要留]|[筛挑]|去掉|来一?份|台账|清单)")
+_ONLY_THOSE = phrase("^(?!.*[哪谁几吗？]).*(?:只[要留看]|[筛挑]|去掉|不用列|我要|[来出]一?份|台账|清单)")
 _ALL_AGAIN = phrase("全院|全部|所有")
 _NARROWS = phrase("^(?!.*(?:不用了|再看)).*(?:[也只就再要换是呢]|给我)")
 _BESIDE_WHAT_IS_NAMED = phrase(

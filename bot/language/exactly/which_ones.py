@@ -56,6 +56,15 @@ POINTS = (
     ),
     ItsPoint(
         phrase(
+            f"^(?!.*(?:支部|催|提醒))[^，。]*(?:谁|哪[几些]+[位个]?)[^，。]*的学习还?没有?补[上完]?{_END}"
+        ),
+        lambda speaker: speaker.offices,
+        lambda said: reading(
+            Intent.QUERY_MISSING, duty="make_up", branch=said.speaker.branch, group=said.group()
+        ),
+    ),
+    ItsPoint(
+        phrase(
             "^(?:请问|那)?排?(?:最后一名|倒数第一名?|垫底)的?(?:那个)?(?:支部)?的?分?[都是]?(?:[扣丢差]分?在?了?[哪啥什]|为[啥什])"
         ),
         lambda speaker: speaker.roles,

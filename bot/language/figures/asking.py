@@ -21,7 +21,7 @@ def asked(said: Said, usual: Understanding) -> Reading | None:
     if as_a_sheet := sheet.by_itself(said):
         return as_a_sheet
     bare = question.asked(said, usual)
-    if (bare is not None and UNKNOWN not in bare.slots) or sheet.wants_one(said):
+    if (bare is not None and UNKNOWN not in bare.slots) or sheet.wants_a_file(said):
         return bare
     return in_talk.asked(said, usual) or bare
 
@@ -33,7 +33,7 @@ def may_go_on(said: Said) -> bool:
 def going_on(said: Said, before: Reading, its_words: str, marked: Callable[[str], Said]) -> Reading | None:
     """From the question `before`."""
     earlier = marked(its_words)
-    if (as_a_sheet := sheet.going_on(said, before, earlier)) or sheet.wants_one(said):
+    if (as_a_sheet := sheet.going_on(said, before, earlier)) or sheet.wants_a_file(said):
         return as_a_sheet
     if before.slots.get("what") == sheet.SHEET:
         subject = sheet.as_a_question(before.slots)

@@ -47,31 +47,33 @@ _PROBLEMS = "的?(?:问题)?"
 _WORDS: Mapping[str, str] = {
     "event": EVENT,
     "three_and_one": "三会一课",
+    "all_kinds": "各[类种项](?:会议?|活动)",
     Quantity.PROBATIONARY: "预备党员",
-    Quantity.MEMBERS: "党员总?人?数|党员(?:有|一共)?(?:多少|几)[个名人]?|(?:多少|几)[个名]?党员|(?:^|(?<=支部)|(?<=[，、 ]))的?总?人数|(?:党员|人)(?=最[多少])|支部(?=最[大小](?:$|[，。 ]))",
+    Quantity.MEMBERS: "党员总?(?:人?数|人头)|在册党员|党员(?:有|一共)?(?:多少|几)[个名人位]?|(?:多少|几)[个名]?党员|(?:^|(?<=支部)|(?<=[，、 ]))的?总?人数|(?:党员|人)(?=最[多少])|支部(?=最[大小](?:$|[，。 ]))",
     Quantity.STUDY_RATE: KINDS[Quantity.STUDY_RATE],
     Quantity.LEAVE_RATE: KINDS[Quantity.LEAVE_RATE],
     Quantity.CAME: "(?:实到|到会|参会)的?人[数次]",
-    Quantity.LEAVE: "请假|请了[^，。]{2,5}假",
-    Quantity.ABSENT: KINDS[Quantity.ABSENT],
-    Quantity.TURNOUT: f"{KINDS[Quantity.TURNOUT]}|到会",
-    Quantity.HOURS: KINDS[Quantity.HOURS],
-    Quantity.SERVICES: f"{KINDS[Quantity.SERVICES]}|服务(?=时[长间])",
+    Quantity.LEAVE: "[请告]假|请了[^，。]{2,5}假",
+    Quantity.ABSENT: f"{KINDS[Quantity.ABSENT]}|旷[会课]|没[来到]的?(?=人[次数])",
+    Quantity.TURNOUT: f"{KINDS[Quantity.TURNOUT]}|到会|(?:参加|[到来]场?)的?比例|[到来]得(?=最[齐全])|到了几成",
+    Quantity.HOURS: f"{KINDS[Quantity.HOURS]}|(?<={EVENT})时[长间]",
+    Quantity.SERVICES: f"{KINDS[Quantity.SERVICES]}|义务(?:服务|劳动)|服务(?=时[长间]|了?(?:多少|几))",
     Quantity.TALKS: "谈心谈话|谈[心话]",
     Quantity.DUES: "党费",
-    Quantity.CLOSED_RATE: "(?:问题)?(?:整改|销号)的?(?:完成)?的?(?:率|比例|百分比|进度)|完成(?:率|比例)|整改(?=得?最[好差快慢]|连一半)",
+    Quantity.CLOSED_RATE: "(?:问题)?(?:整改|销号)的?(?:完成)?的?(?:率|比例|百分比|进度)|完成(?:率|比例)|(?:[改销]完?|改到位)的?占?(?:多大)?比例|整改(?=得?最[好差快慢]|连一半)",
     Quantity.OVERDUE: f"(?:[逾超过]了?期|超时)(?:[没未]有?(?:整?改完?|销号))?{_PROBLEMS}",
     Quantity.OPEN: f"(?:[没未待]有?(?:整?改完?|销号?|完成整改)|挂着){_PROBLEMS}",
     Quantity.CLOSED: f"(?:已整改(?:销号)?|销[号了掉]|整改(?:完成?|了)|改[完好]|办结){_PROBLEMS}",
-    Quantity.FOUND: "(?:查出|发现)[^，。、 和]{0,5}问题|问题(?:的?[总个条]?数|有?[几多]|(?=最[多少]))|[几少][个条项]问题",
+    Quantity.FOUND: "(?:查[出了]|发现|挑出)[^，。、 和]{0,5}(?:问题|毛病|条数)|问题(?=查出)|问题(?:的?[总个条]?数|有?[几多]|(?=最[多少]))|[几少][个条项]问题",
     Quantity.LOST: KINDS[Quantity.LOST],
     Quantity.POINTS: f"{KINDS[Quantity.POINTS]}|积分|综合分|(?:多少|几)分(?![之钟])",
     "per_head": KINDS["per_head"],
     "heads": "人次|多少人(?!次)|参[加与]人数",
-    "length": "时[长间]|小时",
+    "length": "时[长间]|[小工]时|钟头",
     "share": "覆盖|比例",
-    "times": "[次场]数|场次|(?:几|多少)[次回场]",
+    "times": "[次场]数|场次|(?:几|多少)[次回场堂]",
 }
+_FIGURES = frozenset(Quantity)
 _NAMES = tuple(_WORDS)
 _A_WORD = phrase("|".join(f"({one})" for one in _WORDS.values()))
 _MEASURED = {
@@ -84,9 +86,11 @@ _MEASURED = {
 _PER_HEAD = figures.KEPT[figures.Across.PERSON] - figures.RATES - {Quantity.HOURS}
 _BINDS = ("", "的", "多少", "了多少")
 _CLAUSE = phrase("[^，。；！？ ]+")
-_AWAY = "[去删拿划撤]掉|删|不[要用必需]|别(?![的光人一])|[不没]用|换成|改成"
+_AWAY = "[去删拿划撤]掉|删|撤了|用不着|没关系|不[要用必需]|别(?![的光人一])|[不没]用|换成|改成"
 _STRUCK = phrase(f"^(?:把|那)?(?P<first>.+?)(?:{_AWAY})|(?:{_AWAY})(?<![换改]成)(?P<then>.+)")
-_IS_ALL_OF_IT = phrase("(?:[了吧啊]|[放写列要加](?:进去|上去?)?)*$")
+_AT_A_PLACE = phrase(
+    f"(?:(?P<last>最后)|(?P<middle>中间)|第(?P<nth>[一二三四五六]))那?一?[列栏项个][^，。]{{0,2}}(?:{_AWAY})"
+)
 
 
 class Named(NamedTuple):
@@ -113,7 +117,17 @@ def named_in(said: Said) -> Named:
         if such := _in_a_row(said, words):
             struck += such
             text = text.replace(clause, clause.replace(words, "，"))
-    return Named(_in_a_row(said, text), tuple(struck))
+    wanted = _in_a_row(said, text)
+    return Named(tuple(one for one in wanted if one not in struck), tuple(struck))
+
+
+def by_place(words: str, columns: Columns) -> Columns:
+    """最后一列拿掉, 中间那项不必列了: those that are to go."""
+    found = _AT_A_PLACE.search(words)
+    if found is None or (found["middle"] and len(columns) != len("一二三")):
+        return ()
+    at = -1 if found["last"] else 1 if found["middle"] else "一二三四五六".index(found["nth"])
+    return columns[at:][:1]
 
 
 def _in_a_row(said: Said, text: str) -> Columns:
@@ -121,6 +135,7 @@ def _in_a_row(said: Said, text: str) -> Columns:
     for word in _A_WORD.finditer(text):
         kind = _NAMES[(word.lastindex or 1) - 1]
         events = THREE_AND_ONE if kind == "three_and_one" else ()
+        events = (*THREE_AND_ONE, Event.THEME_DAY) if kind == "all_kinds" else events
         if kind == "event":
             events = tuple(filter(None, [said.marks.value(word[0]).event]))
         row.takes(kind, events, is_next=text[end : word.start()] in _BINDS)
@@ -141,7 +156,7 @@ class _Row:
         if events:
             self._turns_to(None)
             self._events += events
-        elif kind in Quantity:
+        elif kind in _FIGURES:
             self._figure(Quantity(kind), is_next=is_next)
         elif measure := _MEASURED.get((self._subject, kind)) if self._subject else None:
             self._add(measure)

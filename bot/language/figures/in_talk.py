@@ -17,31 +17,45 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.text.replacing import Replacements
 
 MOST = 10
 """A greater number is that of all branches."""
 _CLAUSE = phrase("[^，。；！？ ]+")
 MAY_PICK = phrase(
-    "最|排|[前后]面?[0-9一二三五十]|垫底|倒数|靠[前后]|名次|[低少高多]于|以[上下]|[不没][到足上满达]|达不到|超过|一半|第一"
+    "最|排|序|先后|[前后末]面?[0-9一二三五十]|[垫吊]|倒数|靠[前后]|[名位]次|[低少高多]于|以[上下]|[不没][到足上满达够做]|[达够]不|超过|一半|第一|居首|在前"
 )
-_OF_BRANCHES = phrase(f"(?<!本)支部|[哪谁各几别三五]家|前{N}名?|倒数{N}|排[名行]")
+_OF_BRANCHES = phrase(f"(?<!本)支部|[哪谁各几别三五0-9]家|前{N}名?|倒数{N}|排[名行]")
 _NOT_MEANT = phrase(
-    "不是[要问看]|没问|不[看说用要]|不关心|有什么用|已经知道|说明不了|别给|[不没]用给|^[^哪谁]*[也都]这么说|肯定"
+    "^不是|不是[要问看]|不是学习|没问|的也算|不[看说用要]|不关心|有什么用|已经知道|说明不了|别给|[不没]用给|^[^哪谁]*[也都]这么说|肯定"
 )
 _IS_SOMETHING_ELSE = phrase(
     "提醒|催(?![材数])|通知(?!说)|转告|[让叫请](?:他们|其)[^，。]{0,6}(?:抓|补|交|整改)|[下记开]一?[个条]问题|同意|批准|[怎咋]么[算定排]|算不算|算[^，。]{1,3}还是|为什么|为啥"
-    "|规定|最多[能可得]|没有?[开上搞](?![0-9])|哪[一几]?[类种项方]|达标|排名[和跟、]|[和跟、][^，。]{0,4}排名"
-    "|扣[^，。]{0,3}分|[积得总]分|星|党小?组(?![在会要])|哪[些个几]?[位人]|党员是谁|我们支部|本支部|咱们?支部"
+    "|规定(?!动作)|最多[能可得]|没有?[开上搞](?![0-9])|哪[一几]?[类种项方]|达标|排名[和跟、]|[和跟、][^，。]{0,4}排名"
+    "|扣[^，。]{0,3}分|[积得总]分|(?<!之)星|党小?组(?![在会要])|哪[些个几]?[位人]|党员是谁|我们支部|本支部|咱们?支部"
 )
-_HOW_MANY = phrase(f"(?:前|后|倒数前?|哪|那|[的挑这])({N})(?:[个名家位]|$|[的是，。 ])|({N})个党?支部")
+_HOW_MANY = phrase(
+    f"(?:前|后|末|倒数前?|哪|那|[的挑这])({N})(?:[个名家位]|支部|$|[的是，。 ])|({N})个党?支部"
+)
 _WHICH_ONES = phrase("哪[几些]|的几[个家]")
-_PICKS_NOTHING = phrase("最好(?!的|是哪|$)")
+_IN_PLAIN_WORDS = Replacements(
+    (
+        ("最好(?!的|是哪|$)|最后一[张遍件]|并排", ""),
+        ("最拉胯|吊车尾|排?最末", "最差"),
+        ("居首(?!位)|最久", "最多"),
+        ("够不上|没做到|没上(?=[0-9])", "不到"),
+    )
+)
 _OF_ONE_ROUND = phrase("[这本上]一?[次轮回](?:的|季度)?(?:[检督]?查|，)")
-_IN_ORDER = phrase("排(?:一?[下排]|出来|个(?:先后|[名序队行榜]))|什么顺序|拉个排行")
-_NOT_EVEN = phrase("连?一半都[没不]|没上(?=[0-9])")
+_IN_ORDER = phrase(
+    "排(?:一?[下排遍]|[出下]来|好|序|出名次|个(?:先后|[名序队行榜]))|顺序|[名位]次|先后|拉个排行|[按怎][^，。]{1,4}排|的在前"
+)
+_NOT_EVEN = phrase("连?(一半|[五六七八九]成)都[没不]")
 _PICKS = frozenset({*End, *figures.BEYOND, "between", "in_order", "downwards", "upwards"})
 _WHEN_IT_IS_NEEDED = phrase("[年月]底|年终")
-_GOES_ON = phrase("我(?:[说问要]的是|是[想问要]|想?要)|只[要看]|[打说][反错]了|不对|^[看按]|[，。 ][看按]")
+_GOES_ON = phrase(
+    "[说要指]的是|我是说|我(?:[说问要]的是|是[想问要]|想?要)|只[要看]|[打说][反错]了|不对|^[看按]|[，。 ][看按]"
+)
 
 
 def asked(said: Said, usual: Understanding) -> Reading | None:
@@ -112,11 +126,10 @@ def _is_to_be_ordered(clauses: list[Said], ordering: Said) -> bool:
 
 
 def _pick(clause: Said) -> Parts:
-    clause = clause.part(_PICKS_NOTHING.sub("", clause.text))
+    clause = clause.part(_IN_PLAIN_WORDS.made(clause.text, lambda *_: False))
     words: Words = {kind: its for kind, its in among_other_words(clause).items() if kind in _PICKS}
-    if _NOT_EVEN.search(clause.words):
-        bound = "50" if "一半" in clause.words else amount(clause.words.partition("没上")[2][:3])
-        return {"limits": {"below": bound}}
+    if even := _NOT_EVEN.search(clause.words):
+        return {"limits": {"below": amount(even[1])}}
     found = parts_of(clause, words) | ({"unit": unit_of(words)} if unit_of(words) else {})
     found.pop("many", None)
     if "limits" in found and not (unit_of(words) or named_in(clause).wanted):

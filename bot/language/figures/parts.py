@@ -28,6 +28,7 @@ _TOGETHER = (
 )
 """逾期没整改的问题 is one figure."""
 _A_NUMBER, _AN_AMOUNT = phrase(N), phrase(AMOUNT)
+_FROM_A_MONTH = phrase("[0-9]{1,2}(?=[到至~-])")
 _A_SHARE = phrase("[%％成半]|百分")
 _IN_POINTS = phrase("(?<!百)分")
 _COUNTED = phrase(f"{N}[次场回条项个人名学小]")
@@ -47,7 +48,7 @@ def parts_of(said: Said, words: Words) -> Parts:
         OWN
     ] * ("ours" in words)
     events = [said.marks.value(one).event for one in words.get("event", ())]
-    times = [said.aside().part(one).span(Tense.PAST) for one in words.get("time", ())]
+    times = [_span(said, one) for one in words.get("time", ())]
     if None in events or None in times or len(words.get("a_group", ())) == 1:
         raise Unclear
     if any(one and one["from"] > str(said.today) for one in times):
@@ -77,6 +78,15 @@ def parts_of(said: Said, words: Words) -> Parts:
     if found["ends"] and not found["many"] and ("最" not in said.words or _WHICH_ONES.search(said.words)):
         found["many"] = A_FEW
     return {name: value for name, value in found.items() if value}
+
+
+def _span(said: Said, words: str) -> dict[str, str] | None:
+    """Of 1-6月 only the last month is marked."""
+    span, first = said.aside().part(words).span(Tense.PAST), _FROM_A_MONTH.match(words)
+    is_of_one_month = span is not None and span["from"][:7] == span["to"][:7] and span["from"] != span["to"]
+    if span is None or first is None or not is_of_one_month or not 0 < int(first[0]) < int(span["to"][5:7]):
+        return span
+    return {"from": f"{span['to'][:4]}-{int(first[0]):02}-01", "to": span["to"]}
 
 
 def _figure(words: Words) -> Quantity | None:

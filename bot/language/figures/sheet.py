@@ -6,7 +6,7 @@ from typing import NamedTuple
 from bot.domain import figures
 from bot.domain.activity import Event
 from bot.domain.figures import Across, Quantity, Tallied
-from bot.language.figures.columns import OF_A_FORM, OVERVIEW, Columns, columns_in, named_in
+from bot.language.figures.columns import OF_A_FORM, OVERVIEW, Columns, by_place, columns_in, named_in
 from bot.language.figures.parts import Parts, Unclear, parts_of
 from bot.language.figures.question import FIGURES
 from bot.language.figures.words import among_other_words
@@ -18,27 +18,31 @@ from bot.language.phrase import phrase
 SHEET = "sheet"
 LONGEST_CHANGE = 40
 _A_FILE = "(?i:excel|xlsx?|wps|sheet)|表格|电子[版表]|文件|附件|下载|[导倒][出成]|导(?:一?[下份个张]|表|给)|(?:^|重新|[帮给]我|请|麻烦)导(?![致入向师])"
-_A_TABLE = "[个张份成出拉做制要有的一]表(?![扬彰态现示决])|(?:统计|一览|汇总|对比|排[名行]|人数|[报总大])表|^表(?![扬彰上里我先])"
+_A_TABLE = "(?<![代发外列手])表(?![扬彰态现示决述达]|[上里]有|我看过|先不)|列表"
 MAY_WANT_ONE = phrase(f"{_A_FILE}|{_A_TABLE}")
+_IS_ASKED_FOR = phrase(f"{_A_FILE}|[个张份成出拉做制要]表(?![扬彰了])|(?:统计|一览|汇总)表")
 _NOT_WANTED = phrase(
-    "(?:不[用要是]|(?<![分区个])别(?![光的]))[^，。 ]*|[^，。 ]*(?:不用[导发]|我有了|我自己[做数]|我在填|表上有|崩了|白算)[^，。 ]*"
+    "(?:不[用要是]|(?<![分区个])别(?![光的]))[^，。 ]*|[^，。 ]*(?:不用[导发]|我不看|我有了|我自己[做数]|我在填|表上有|崩了|白算)[^，。 ]*"
     "|(?<=支部)一行|一个支部[^，。 导]*"
 )
 _A_FORM = phrase(
-    "哪些(?!支部)|台账|名[册单]|考勤表|登记[表簿本]|明细|星|评分表|签到|记录|清单|完成情况表|换届|[导发]出?(?:检查)?通报|述职报告|学时表|八有"
+    "哪些(?!支部|月)|一条条|逐条|台账|名[册单]|考勤表|登记[表簿本]|明细|星|评分表|签到|记录|清单|完成情况表|换届|[导发]出?(?:检查)?通报|述职报告|学时表|八有"
 )
 _MAY_BE_A_FORM = phrase("登记|评分|材料|一页")
 _IS_NO_WISH = phrase(
     "已经(?![销整改办])|[发导交报]过|发给[^，。]{2,4}了|通知|提醒|催(?![数材要]|得)|转告|[让叫][他各]|[交报]上来|没有?[报交](?!齐)|[怎咋]么?算"
 )
-_A_NUMBER = phrase("率|人均|多少|几[个次回]|[次人题个]数|数量|人次|时长|百分")
+_A_NUMBER = phrase("率|人均|多少|几[个次回场成]|[次人题个]数|数量|人次|时长|百分")
 _ON_ONE_SHEET = phrase(
     "一[张个页](?:总|大|汇总|统计)?(?:表|(?i:sheet|excel)|的)|一览|总表|汇总|统计表|[汇合并][成到在并]|放在?一起|一眼看出"
 )
 _NOT_MANY = phrase("不[要用](?:分开|[0-9二十四]{2,3}[份本个])")
-_OF_EACH = phrase("(?:[各按分]|[每各]一?个|所有的?|全部|哪个|[0-9二三四十]+个)党?支部|竖着支部|全院")
+_OF_EACH = phrase(
+    "(?:[各按分]|[每各]一?个|所有的?|全部|哪个|别的|[0-9二三四十]+个)(?:党?支部|家)|[0-9]{2}家|一家一行|竖着支部|全院"
+)
 _OF_EVERYTHING = phrase(
-    "情况一览|概[览况]|综合情况|总体情况|基本情况|总表|大表|(?:主要|关键|重要|各项|所有)的?(?:指标|数据)|数据汇总|方方面面|重要的都|看清"
+    "一览|概[览况]|总览|全[貌景]|盘点|(?:综合|总体|整体|基本|主要|全部)(?:情况|统计)|总表|大表|(?:主要|关键|重要|核心|各项|所有)的?(?:工作)?(?:指标|数据)"
+    "|数据汇总|方方面面|(?:重要|该有)的都|啥数?都有|全?能?看[清到]|你定"
 )
 _EACH_TIME = {
     Across.MONTH: phrase("[每各逐按分]一?个?月|哪几?个月|到几月|1[到至~-]12月"),
@@ -47,12 +51,13 @@ _EACH_TIME = {
 _WHAT_IT_IS_FOR = phrase("[^，。 ]*(?:要用|会上要?发|着下去检查|开会的时候[^，。 ]*)")
 _PUTS_IT_RIGHT = phrase("^.*(?:不对|[说打]错了|看不出)")
 _SAY_WHOSE = frozenset({"time", "named", Across.BRANCH, "of_all"})
-_ADDS = phrase("[加添补漏]|[带放列算写][上进]|还[想要得缺差]|也[要放带列]")
-_CHANGES_IT = phrase(
-    f"{_ADDS.pattern}|[列栏去删换改只]|不[要用对是]|别|[说打]错|再来|也来|照这|要.{{2,4}}的。?$"
-)
+_ADDS = phrase("[加添补漏续+]|[带放列算写][上进]|还[想要得缺差有]|也[要放带列给]")
+_IS_MEANT = phrase("[换缩][成到为]|改|只[要统看算]|不[对是]|[说打]错|再来|也来|照这|同样|要.{2,4}的。?$")
+_SPEAKS_OF_IT = phrase("[一两那这][列栏项]|这?[张个]表|[0-9]列")
+_OF_DUES_AT_A_GLANCE = phrase("一[页张]|总|月|齐|对照")
+_THEIR_SECRETARIES = phrase("(?:^|[、，和： 栏列])(?:支部)?书记(?:姓名|名字)?(?:$|[、，和。 ])")
 _IS_ANOTHER_MATTER = phrase(
-    f"{NAME}|{DAY}|[：？吗哪谁]|补[登记录学]|我[要想得]?请|为什么|[怎咋]么|批|[几多][个少次].?$"
+    f"{NAME}|{DAY}|[：？吗哪谁]|补[登记录学]|我[要想得]?请|为什么|[怎咋]么|批|谢|[呢没]。?$"
 )
 
 
@@ -69,6 +74,11 @@ def wants_one(said: Said) -> bool:
     return bool(is_asked_for) and not (_A_FORM.search(words) or _IS_NO_WISH.search(words))
 
 
+def wants_a_file(said: Said) -> bool:
+    """Not who only mentions a table: 表上有一栏要填."""
+    return wants_one(said) and _IS_ASKED_FOR.search(_NOT_WANTED.sub("", said.words)) is not None
+
+
 def may_go_on(said: Said) -> bool:
     return wants_one(said) or _may_change_one(said)
 
@@ -78,13 +88,17 @@ def by_itself(said: Said) -> Reading | None:
     if not said.speaker.roles or not wants_one(said):
         return None
     with suppress(Unclear):
-        columns, of = named_in(_meant(said)).wanted, _whose(said)
+        columns, of = _named(said), _whose(said)
         is_of_each = "branches" not in of and _OF_EACH.search(said.words)
         if not MAY_WANT_ONE.search(said.words) and columns != OF_A_FORM["dues"]:
             return None  # 汇总一下 may as well be told
         if not columns and is_of_each and _OF_EVERYTHING.search(said.words):
             return _as_a_reading(Wanted(OVERVIEW, of))
-        if not _are_figures(said, columns):
+        if not columns[1:] and not wants_a_file(said) and columns != OF_A_FORM["dues"]:
+            return None
+        if columns == OF_A_FORM["dues"]:
+            columns *= "branches" not in of and _OF_DUES_AT_A_GLANCE.search(said.words) is not None
+        elif not _are_figures(said, columns):
             columns = _summing_up(columns) if is_of_each and _is_to_be_summed_up(said) else ()
         if columns and (columns[1:] or of.keys() & {"across", "each"} or columns == OF_A_FORM["dues"]):
             return _as_a_reading(Wanted(columns, of))
@@ -97,11 +111,12 @@ def going_on(said: Said, before: Reading, asked: Said) -> Reading | None:
         is_a_sheet = before.slots.get("what") == SHEET
         if not (wants_one(said) or (is_a_sheet and _may_change_one(said))):
             return None
-        old, named = _as_it_was(said, before, asked), named_in(_meant(said)).wanted
+        old, named = _as_it_was(said, before, asked), _named(said)
         if not named and _OF_EVERYTHING.search(said.words) and (is_a_sheet or not old.columns):
             return by_itself(said)
-        struck = named_in(said).struck if is_a_sheet else ()
-        adds = is_a_sheet and (struck or _ADDS.search(said.words))
+        struck = (named_in(said).struck or by_place(said.words, old.columns)) if is_a_sheet else ()
+        named = named or (_of_the_same_subject(said, old.columns) if is_a_sheet else ())
+        adds = is_a_sheet and (_ADDS.search(said.words) or (struck and not named[1:]))
         columns = (*old.columns, *named) if adds else named or old.columns
         if named and not adds and not _are_figures(said, named):
             if not set(named) <= {*old.columns, *_summing_up(old.columns[:1])}:
@@ -124,15 +139,30 @@ def as_a_question(sheet: Slots) -> Slots:
 
 
 def _may_change_one(said: Said) -> bool:
-    if len(said.words) > LONGEST_CHANGE or not _CHANGES_IT.search(said.words):
+    """Behind a sheet, whatever names a column or a time and is nothing else."""
+    if len(said.words) > LONGEST_CHANGE or _IS_NO_WISH.search(said.words) or _A_FORM.search(said.words):
         return False
-    return not (said.has(_IS_ANOTHER_MATTER) or _IS_NO_WISH.search(said.words) or _A_FORM.search(said.words))
+    if _SPEAKS_OF_IT.search(said.words):
+        return not said.asks or _ADDS.search(said.words) is not None
+    is_told = _ADDS.search(said.words) or _IS_MEANT.search(said.words) or named_in(said).struck
+    return bool(is_told) and not said.has(_IS_ANOTHER_MATTER)
+
+
+def _of_the_same_subject(said: Said, columns: Columns) -> Columns:
+    """还有时长, behind a sheet of volunteering."""
+    is_of_services = any(one.figure in figures.OF_SERVICES for one in columns) and _ADDS.search(said.words)
+    such = named_in(said.part(f"志愿服务次数，{said.text}")).wanted[1:] if is_of_services else ()
+    return tuple(one for one in such if one.figure in figures.OF_SERVICES)
 
 
 def _as_it_was(said: Said, before: Reading, asked: Said) -> Wanted:
     """No columns where there is nothing to go on from."""
     slots = before.slots
-    of = {name: slots[name] for name in ("across", "period", "against", "branches", "each") if name in slots}
+    of = {
+        name: slots[name]
+        for name in ("across", "period", "against", "branches", "each", "secretaries")
+        if name in slots
+    }
     if slots.get("what") == SHEET:
         return Wanted(columns_in(slots), of)
     if slots.get("what") == FIGURES:
@@ -143,7 +173,9 @@ def _as_it_was(said: Said, before: Reading, asked: Said) -> Wanted:
     if before.intent is Intent.EXPORT:
         is_to_be_one = "branch" not in slots and _is_to_be_summed_up(said)
         return Wanted(OF_A_FORM.get(slots.get("document", ""), ()) if is_to_be_one else (), of)
-    columns = named_in(_meant(asked)).wanted
+    columns = _named(asked)
+    if _are_figures(asked, columns) and _OF_EACH.search(said.words):
+        return Wanted(columns, {name: one for name, one in _whose(asked).items() if name != "branches"})
     if _are_figures(asked, columns) or (slots.get("what") == "totals" and _OF_EACH.search(said.words)):
         return Wanted(columns, _whose(asked))
     is_of_dues = columns == OF_A_FORM["dues"] and "branches" not in _whose(asked)
@@ -172,6 +204,12 @@ def _summing_up(columns: Columns) -> Columns:
     return next((one for one in of_a_form if columns == one[:1]), ())
 
 
+def _named(said: Said) -> Columns:
+    """But for those that he strikes out."""
+    struck = named_in(said).struck
+    return tuple(one for one in named_in(_meant(said)).wanted if one not in struck)
+
+
 def _meant(said: Said) -> Said:
     return said.part(_WHAT_IT_IS_FOR.sub("", _NOT_WANTED.sub("", said.text)))
 
@@ -187,7 +225,7 @@ def _whose(said: Said) -> Parts:
     words = {kind: its for kind, its in among_other_words(meant).items() if kind in _SAY_WHOSE}
     if _PUTS_IT_RIGHT.search(said.words) and "time" in words:
         words["time"] = words["time"][-1:]
-    found = parts_of(said, words)
+    found = parts_of(said, words) | ({"secretaries": True} if _THEIR_SECRETARIES.search(said.words) else {})
     times = [
         one for one in found.pop("times", ()) if one["from"] != one["to"]
     ]  # a day tells when it is needed

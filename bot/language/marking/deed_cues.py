@@ -75,6 +75,7 @@ class DeedCue(Shade):
     ONLY_URGES_AT_LAST = (
         "^(?!.*(?:[：“]|就说|告诉|[跟和][^，。]{1,6}说)).*[，。； ][^，。]{0,4}催[^，。]{0,10}。?$"
     )
+    EVERY_WEEK = "每个?(?:周|星期|礼拜)"
     IS_ONE_CLAUSE = "^[^，。； ]*。?$"
     SPARES_EVERYBODY = "(?:别|不[用要必])再?提醒(?:大家|他们|同志们)"
     ONLY_NAMES_THE_SHEET = "^[^签]*签到[表册簿][^签]*$"

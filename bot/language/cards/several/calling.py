@@ -63,6 +63,10 @@ _BY_ITS_KIND = phrase(
     f"(?:[那把就哦嗯你]|[光只就]?[留记]|[光只]要)*(?:[那这](?:{NUMBER}|一)?[个条])?"
     f"(?P<noun>{ANY_NOUN}|谈(?=的))(?!一?下|大家|全|{NAME}|[他她我]){_THAT_ONE}?"
 )
+_A_WORD_FOR = phrase(
+    f"[那把就]*(?P<off>取消|去掉|删掉|不用|不要|不必|别)?再?(?:转告|通知|告诉|发给|[给跟])(?P<who>{NAME})(?:同志)?(?:[说发]|带话)?"
+    "(?(off)(?:的?[那这][条句个]|的话)?[了吧啊]*|(?:的?[那这][条句个]话?|的话?)(?P<rest>.+))"
+)
 _ITS_KIND_LAST = phrase(
     f"(?:(?P<alone>只需?要?)|不[必用要]|无需|别)再?(?:登记|[记设发留])[^，。改换给]{{0,8}}?(?P<noun>{ANY_NOUN})(?:就行|即可)?[了吧]*"
 )
@@ -104,12 +108,27 @@ class CardRows:
         if placed:
             return list(_cut(clause, placed, str))
         said = self.marked(clause)
+        if relay := self._a_word_for(said):
+            return [relay]
         named = [(one, rows) for one in _A_MEETING.finditer(said.text) if (rows := self._meeting(one, said))]
         if named:
             return list(_cut(said.text, named, said.marks.plain))
         if others := _OTHERS.match(clause):
             return [Calling(THE_OTHERS, clause[others.end() :])]
         return [self._by_kind(said) or self._by_fact(said) or self._by_matter(clause) or self._all(clause)]
+
+    def _a_word_for(self, said: Said) -> Calling | None:
+        """取消转告张华, 转告李强那条去掉: the row that is for him alone."""
+        found = _A_WORD_FOR.fullmatch(said.text)
+        names = [one.name for one in said.part(found["who"]).known()] if found else []
+        rows = [
+            at
+            for at, one in enumerate(self.card.readings)
+            if names and one.intent is Intent.NOTIFY and one.slots.get("names") == names
+        ]
+        if found is None or len(rows) != 1:
+            return None
+        return Calling(frozenset(rows), "取消" if found["off"] else said.marks.plain(found["rest"]))
 
     def _turns(self, clause: str) -> list[str]:
         """政审那个较重小组会那个一般: before the words of a matter that 那个 follows."""
