@@ -54,7 +54,7 @@ def send_sheet(message: Message, work: Work) -> Reply:
     rated = [_ARE_RATED] * (shown != wanted)
     if made is None:
         return Reply("".join(rated) or f"{whose}{when}{names}：没有登记。")
-    each = {Across.MONTH: "每月", Across.QUARTER: "每季度"}.get(message.slots.get("each", ""), "")
+    each = {Across.MONTH: "每月", Across.QUARTER: "每季度"}.get(message.slots.get("each", asked.across), "")
     lines = [
         f"{whose}{when}{each}{title}，请查收文件。",
         *[f"栏目：{'书记、' * with_names}{names}。"] * bool(shown[3:] or with_names),

@@ -67,7 +67,9 @@ class FigureName:
     @property
     def as_a_column(self) -> str:
         """There it stands by itself, without a number behind it."""
-        its_own = _COLUMNS.get(self.of.figure) if not self.of.per_head else None
+        its_own = (
+            _COLUMNS.get(self.of.figure) if not self.of.per_head or self.of.figure is Quantity.HOURS else None
+        )
         return self._of_what + its_own if its_own else self.name
 
     @property

@@ -26,6 +26,8 @@ from bot.language.context import how_it_went, replies
 from bot.language.context.after_a_problem import After
 from bot.language.context.verdicts import verdict
 from bot.language.exactly.whose_problem import OF_BRANCHES, branches_named
+from bot.language.figures.question import FIGURES
+from bot.language.figures.sheet import SHEET
 from bot.language.intents import Intent, Reading
 from bot.language.marking.branches import ALL
 from bot.language.marking.said import Said
@@ -40,14 +42,17 @@ _A_QUESTION_MAY_SEEM = frozenset({Intent.RETURN_ITEM, Intent.VERIFY_ITEM, Intent
 
 @dataclass(frozen=True, slots=True)
 class InQuestion:
-    """What `is_sure` is told in the place of an answer about something else, too.
+    """How far they take the place of the usual answer.
 
-    What `is_by_branch` is told without the other branches' problems.
+    `is_sure`: also of one about something else. `is_by_branch`: of one that lists other branches beside them.
+    `is_a_guess`: only of one that has understood nothing. `is_hedged`: he is told that they may not be meant.
     """
 
     cases: Sequence[Case]
     is_sure: bool
     is_by_branch: bool
+    is_a_guess: bool
+    is_hedged: bool
 
 
 def answered(
@@ -58,7 +63,7 @@ def answered(
     Raises:
         MustWrite: there is something to try, and only the writer can undo it.
     """
-    if not message.sender.roles & problems.LOOKS_EVERYWHERE:
+    if not message.sender.roles & problems.LOOKS_EVERYWHERE or message.slots.get("what") in (FIGURES, SHEET):
         return usual()
     said = message.reader.marked(message.text, message.sender, message.at)
     passes = words.ends_in_a_pass(said.words)
@@ -73,7 +78,7 @@ def answered(
 
     def told() -> Reply:
         reply = together(message, _readings(found.cases), work)
-        return reply if found.is_sure or after > After.BY_THE_WAY else joined([Reply(NOT_SURE), reply])
+        return joined([Reply(NOT_SURE), reply]) if found.is_hedged else reply
 
     card = waiting.current(message, work)
     if (
@@ -83,6 +88,8 @@ def answered(
     ):
         return joined([alone("取消"), told()])
     is_needed = partial(_has_missed_them, found, said, work.cases.open())
+    if card is not None and card.shown and not words.only_wants_to_see(said.words):
+        is_needed = partial(_unless_it_is_a_card, is_needed)  # what he says may change the one that waits
     return or_rather(message, usual, [SecondTry(is_needed, told, lambda one: not one.is_refused)], work)
 
 
@@ -98,26 +105,31 @@ def _to_be_closed(message: Message, cases: Sequence[Case], work: Work, usual: Tr
 def _in_question(message: Message, said: Said, after: After, work: Work) -> InQuestion | None:
     cases = work.cases.open()
     before = _before_him(message, cases, work)
+    is_of_its_course = after >= After.PERHAPS or (after is After.TURNS and bool(before))
     named, called = branches_named(said), branches_called(message, said, cases)
     if numbered := by_number(said, cases):
-        found, is_sure = numbered, after > After.PERHAPS or not said.event()
+        found, is_sure = numbered, is_of_its_course and not said.event()
     elif branches := list(dict.fromkeys([*named, *called])):
         found = [one for branch in branches for one in _of_a_branch(said, branch, cases, before)]
-        is_sure = bool(before or (called and after > After.BY_THE_WAY)) or _names_its_matter(said, found)
+        is_sure = (is_of_its_course and bool(before or called)) or _names_its_matter(said, found)
     elif alike := by_words(said.words, cases):
         alike = alike if words.names_several(said.words) else likest(said.words, alike) or alike
         found = _fitting(said, [one for one in alike if one in before] or alike, ())
         is_sure = _names_its_matter(said, found) or all(one in before for one in found)
         found = found if is_sure else []
-    elif len(before) == 1:
-        found, is_sure = before, words.points_at_it(said.words)
+    elif len(before) == 1 and (is_of_its_course or words.points_at_it(said.words)):
+        found, is_sure = before, is_of_its_course and words.points_at_it(said.words)
     elif words.is_of_the_requests(said.words):
         found, is_sure = [one for one in cases if one.request is not None], True
     else:
         return None
     if not found or words.has_another_subject(said, [one.item.problem for one in found]):
         return None
-    return InQuestion(found, is_sure or after is After.SURELY, bool(named or called))
+    is_sure = is_sure or after is After.SURELY
+    is_plain = after is After.SURELY or (
+        is_sure and bool(numbered or before or _names_its_matter(said, found))
+    )
+    return InQuestion(found, is_sure, bool(named or called), not (is_sure or is_of_its_course), not is_plain)
 
 
 def _before_him(message: Message, cases: Sequence[Case], work: Work) -> list[Case]:
@@ -171,16 +183,24 @@ def _readings(cases: Sequence[Case]) -> list[Reading]:
     ]
 
 
+def _unless_it_is_a_card(is_needed: Callable[[Tried], bool], usual: Tried) -> bool:
+    return not how_it_went.is_a_card(usual.reply.text) and is_needed(usual)
+
+
 def _has_missed_them(found: InQuestion, said: Said, all_open: Sequence[Case], usual: Tried) -> bool:
     shown = usual.reply.text
     asks = verdict(said) is None and words.only_asks(said.words)
-    if usual.wrote or (not asks and (usual.is_refused or how_it_went.is_withheld(shown))):
+    if usual.wrote or (
+        not asks and (usual.is_refused or usual.reply.document or how_it_went.is_withheld(shown))
+    ):
         return False
     if how_it_went.is_a_card(shown):
         may_seem = all(one.intent in _A_QUESTION_MAY_SEEM for one in usual.waits)
         if any(WORDS in one.slots for one in usual.waits) and words.has_words_passed_on(said.words):
             return False
         return may_seem and (asks or words.only_wants_to_see(said.words))
+    if found.is_a_guess:
+        return how_it_went.has_understood_nothing(shown)
     told = [one for one in all_open if one.item.problem in shown and one.item.branch in shown]
     branches = {one.item.branch for one in found.cases}
     if all(one.item.problem in shown for one in found.cases) and not how_it_went.puts_it_aside(shown):

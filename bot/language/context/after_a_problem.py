@@ -15,16 +15,17 @@ class After(IntEnum):
     """How surely it is a problem that is asked after, once one is known that it might be."""
 
     NOTHING = 0
-    BY_THE_WAY = 1  # behind an answer about problems, or where no other is found
-    PERHAPS = 2
-    SURELY = 3
+    BY_THE_WAY = 1  # only where no other answer is found
+    TURNS = 2  # 七支部呢: as the question before it
+    PERHAPS = 3
+    SURELY = 4
 
 
 _ASKS = phrase(
     "[吗？]|(?<![那这多])么|[交报]了吧|呢(?:$|[，。 ])|没有?[呀啊]?(?:$|[，。 ])|[啥谁咋哪]|什么|怎[么样]|如何|多[少久]|几[点号天时]|是不是|有没有|还是(?!没|不|开不)|(.)[没不]\\1"
 )
 _TO_SEE = phrase(
-    "(?<![再去来])看(?:看|一?下|一眼)|[瞅瞧][瞅瞧一下]|查一?下|了解一?下|调出来|说说|[想要只]看(?!了|到|过)|想知道|[给来]我?看|只看|查看|念念|来龙去脉|详[情细]|现状|状态|经办人|提交时间"
+    "(?<![再去来场])看(?:看|一?下|一眼)|[瞅瞧][瞅瞧一下]|查一?下|了解一?下|调出来|说说|[想要只]看(?!了|到|过)|想知道|[给来]我?看|只看|查看|念念|来龙去脉|详[情细]|现状|状态|经办人|提交时间"
 )
 _ONLY_OF_PROBLEMS = phrase(
     "延(?!续|迟)|宽限|(?<![经考检实体])验(?:收|过|了|没)|整改|销号|退回|重[交报新]|又[交报]|原定|期限|[到逾超过]期|截止|限的"
@@ -38,7 +39,7 @@ _ONLY_TURNS = phrase(
 )
 _POINTS = phrase("[他她]们?|[这那][个条是项]|本人")
 _OF_SOMETHING_ELSE = phrase(
-    "[得扣几总的]分|分数|多少分|扣|哪个[高低好]|比一|书记是|单子|清单|导|我手里还|另外|还有哪|哪家|排名|星|请假|的假|到会|出勤|提醒(?![的过了])|催(?![的过了])|通知(?:一?下|[他她])|转告|换届|多少[人党]|几个人|规定|标准|一般|要是(?!不给)|如果"
+    "[得扣几总的]分|分数|多少分|多少$|收齐|扣|哪个[高低好]|比一|书记是|单子|清单|导|我手里还|另外|还有哪|哪家|排名|星|请假|的假|到会|出勤|提醒(?![的过了])|催(?![的过了])|通知(?:一?下|[他她])|转告|换届|多少[人党]|几个人|规定|标准|一般|要是(?!不给)|如果"
     "|能不能|可不可以|[该应]该?怎么|怎么(?:办|[退销撤]|申请|验收)|电话多少|收到|送达|检查完|查完|谁(?:去|来|负责)?(?:检?查|验)|[各每]个?支部|全院|哪些|哪几"
 )
 _RULES_ON_IT = phrase(
@@ -48,18 +49,20 @@ _NOT_THAT = phrase(
     "(?<!是)不是|[说发打]错了|口误|手滑|复制错|理解错|当我没说|不准|没有[^，。]{2}的意思|(?:[别不]|无需|用不着|不需要)[用必要该]?再?我?(?:[催发退]|提醒|通知|惊动)|(?:催|提醒)就?(?:算|免|不用)了|慢着"
 )
 _CLAUSE = phrase("[^，。；！？ ]+[，。；！？ ]*")
-_REALLY_ASKS = phrase("有没有|(.)[没不]\\1|还是|[谁啥哪]|什么|[了过]没有?(?:$|[，。？ ])|[了过的]吗")
+_REALLY_ASKS = phrase(
+    "有没有|(?!对不对)([一-鿿])[没不]\\1|是[^，。]+还是|[谁啥哪]|什么|[了过]没有?(?:$|[，。？ ])|[了过的]吗"
+)
 _PASSES = phrase(
     "^(?!.*(?:但|不过|还[没差缺有要]|才|再|如果|要是|的话)).*[，。 ](?:可以|同意|予以|准予|一样|也)?(?:销号|验收通过|通过)[了吧。]*$"
 )
 _THE_REQUESTS = phrase("[这那两几俩][^，。]{0,6}延期")
-_PASSES_ON = phrase(
-    "告诉(?!我)|转[告达]|问[问一下他她]|[跟和给][^，。我]{1,6}[说讲]|通知|[让叫请催]|捎|带.?话|："
-)
+_PASSES_ON = phrase("告诉(?!我)|转[告达]|问(?!题)|[跟和给][^，。我]{1,6}[说讲]|通知|[让叫请催]|捎|带.?话|：")
 _SEVERAL = phrase("[和跟与、两俩]")
 _THAT_ONE = phrase("[这那][一两几]?[个条件项份台]|的事")
 _A_SUBJECT, _A_MEETING = (
-    phrase("党费|学时|谈[心话]|志愿|述职|总结|申报|评议|补学|签到|活动室|台账"),
+    phrase(
+        "没[来到]|缺席|心得|安排|日程|开会|会议(?!记录)|党费|学时|谈[心话]|志愿|述职|总结|申报|评议|补学|签到|活动室|台账"
+    ),
     phrase(EVENT),
 )
 _OF_A_REQUEST = phrase("延|宽限|申请|理由|原因|困难|批|为[啥什]|因为|[原本]来|原定")
@@ -73,11 +76,9 @@ def how_surely(said: Said) -> After:
     if _OF_SOMETHING_ELSE.search(asking.replace("收到通知", "")) or _RULES_ON_IT.search(asking):
         return After.NOTHING
     if _ONLY_TURNS.fullmatch(said.text):
-        return (
-            After.BY_THE_WAY
-            if said.words.rstrip("？。").endswith(("呢", "说说", "样", "样了"))
-            else After.NOTHING
-        )
+        end = said.words.rstrip("？。")
+        turns = After.TURNS if end.endswith(("呢", "说说", "样")) else After.NOTHING
+        return After.PERHAPS if end.endswith("样了") else turns
     if not (_ASKS.search(asking) or _TO_SEE.search(asking)):
         return After.NOTHING
     if _ONLY_OF_PROBLEMS.search(asking):
@@ -112,8 +113,8 @@ def is_of_a_handing_in(words: str) -> bool:
 
 
 def only_asks(words: str) -> bool:
-    """Not so 退回去行吗."""
-    return _REALLY_ASKS.search(words) is not None
+    """In its last clause; not so 退回去行吗."""
+    return _REALLY_ASKS.search("".join(_CLAUSE.findall(words)[-1:])) is not None
 
 
 def has_words_passed_on(words: str) -> bool:

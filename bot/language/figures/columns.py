@@ -86,7 +86,7 @@ _MEASURED = {
 _PER_HEAD = figures.KEPT[figures.Across.PERSON] - figures.RATES - {Quantity.HOURS}
 _BINDS = ("", "的", "多少", "了多少")
 _CLAUSE = phrase("[^，。；！？ ]+")
-_AWAY = "[去删拿划撤]掉|删|撤了|用不着|没关系|不[要用必需]|别(?![的光人一])|[不没]用|换成|改成"
+_AWAY = "[去删拿划撤]掉|删|撤了|用不着|没关系|不[要用必需]|(?<![分区个])别(?![的光人一])|[不没]用|换成|改成"
 _STRUCK = phrase(f"^(?:把|那)?(?P<first>.+?)(?:{_AWAY})|(?:{_AWAY})(?<![换改]成)(?P<then>.+)")
 _AT_A_PLACE = phrase(
     f"(?:(?P<last>最后)|(?P<middle>中间)|第(?P<nth>[一二三四五六]))那?一?[列栏项个][^，。]{{0,2}}(?:{_AWAY})"

@@ -17,16 +17,19 @@ from bot.language.phrase import phrase
 
 SHEET = "sheet"
 LONGEST_CHANGE = 40
+_DUES = OF_A_FORM["dues"]
 _A_FILE = "(?i:excel|xlsx?|wps|sheet)|表格|电子[版表]|文件|附件|下载|[导倒][出成]|导(?:一?[下份个张]|表|给)|(?:^|重新|[帮给]我|请|麻烦)导(?![致入向师])"
 _A_TABLE = "(?<![代发外列手])表(?![扬彰态现示决述达]|[上里]有|我看过|先不)|列表"
 MAY_WANT_ONE = phrase(f"{_A_FILE}|{_A_TABLE}")
-_IS_ASKED_FOR = phrase(f"{_A_FILE}|[个张份成出拉做制要]表(?![扬彰了])|(?:统计|一览|汇总)表")
+_IS_ASKED_FOR = phrase(
+    f"{_A_FILE}|[个张份成出拉做制要]表(?![扬彰了])|(?:统计|一览|汇总|对[比照]|排[名行]|[人次]数|报)表"
+)
 _NOT_WANTED = phrase(
     "(?:不[用要是]|(?<![分区个])别(?![光的]))[^，。 ]*|[^，。 ]*(?:不用[导发]|我不看|我有了|我自己[做数]|我在填|表上有|崩了|白算)[^，。 ]*"
     "|(?<=支部)一行|一个支部[^，。 导]*"
 )
 _A_FORM = phrase(
-    "哪些(?!支部|月)|一条条|逐条|台账|名[册单]|考勤表|登记[表簿本]|明细|星|评分表|签到|记录|清单|完成情况表|换届|[导发]出?(?:检查)?通报|述职报告|学时表|八有"
+    "哪些(?!支部|月)|一条条导|逐条|台账|名[册单]|考勤表|登记[表簿本]|明细|星|评分表|签到|记录|清单|完成情况表|换届|[导发]出?(?:检查)?通报|述职报告|学时表|八有"
 )
 _MAY_BE_A_FORM = phrase("登记|评分|材料|一页")
 _IS_NO_WISH = phrase(
@@ -49,12 +52,12 @@ _EACH_TIME = {
     Across.QUARTER: phrase("[每各逐按分]一?个?季度|[四4]个季度"),
 }
 _WHAT_IT_IS_FOR = phrase("[^，。 ]*(?:要用|会上要?发|着下去检查|开会的时候[^，。 ]*)")
-_PUTS_IT_RIGHT = phrase("^.*(?:不对|[说打]错了|看不出)")
+_PUTS_IT_RIGHT = phrase("不对|[说打]错了|看不出")
 _SAY_WHOSE = frozenset({"time", "named", Across.BRANCH, "of_all"})
 _ADDS = phrase("[加添补漏续+]|[带放列算写][上进]|还[想要得缺差有]|也[要放带列给]")
 _IS_MEANT = phrase("[换缩][成到为]|改|只[要统看算]|不[对是]|[说打]错|再来|也来|照这|同样|要.{2,4}的。?$")
 _SPEAKS_OF_IT = phrase("[一两那这][列栏项]|这?[张个]表|[0-9]列")
-_OF_DUES_AT_A_GLANCE = phrase("一[页张]|总|月|齐|对照")
+_OF_DUES_AT_A_GLANCE = phrase("一[页张览]|总|月|齐|对照")
 _THEIR_SECRETARIES = phrase("(?:^|[、，和： 栏列])(?:支部)?书记(?:姓名|名字)?(?:$|[、，和。 ])")
 _IS_ANOTHER_MATTER = phrase(
     f"{NAME}|{DAY}|[：？吗哪谁]|补[登记录学]|我[要想得]?请|为什么|[怎咋]么|批|谢|[呢没]。?$"
@@ -84,25 +87,32 @@ def may_go_on(said: Said) -> bool:
 
 
 def by_itself(said: Said) -> Reading | None:
-    """Of all branches, of whoever oversees them."""
-    if not said.speaker.roles or not wants_one(said):
+    """Of all branches, of whoever oversees them; of his own branch's months, of whoever leads it."""
+    if not wants_one(said):
         return None
     with suppress(Unclear):
-        columns, of = _named(said), _whose(said)
-        is_of_each = "branches" not in of and _OF_EACH.search(said.words)
-        if not MAY_WANT_ONE.search(said.words) and columns != OF_A_FORM["dues"]:
-            return None  # 汇总一下 may as well be told
-        if not columns and is_of_each and _OF_EVERYTHING.search(said.words):
-            return _as_a_reading(Wanted(OVERVIEW, of))
-        if not columns[1:] and not wants_a_file(said) and columns != OF_A_FORM["dues"]:
-            return None
-        if columns == OF_A_FORM["dues"]:
-            columns *= "branches" not in of and _OF_DUES_AT_A_GLANCE.search(said.words) is not None
-        elif not _are_figures(said, columns):
-            columns = _summing_up(columns) if is_of_each and _is_to_be_summed_up(said) else ()
-        if columns and (columns[1:] or of.keys() & {"across", "each"} or columns == OF_A_FORM["dues"]):
+        of = _whose(said)
+        columns = _its_columns(said, of) if said.speaker.roles or of.get("across") in _EACH_TIME else ()
+        if columns and (columns[1:] or of.keys() & {"across", "each"} or columns == _DUES):
             return _as_a_reading(Wanted(columns, of))
     return None
+
+
+def _its_columns(said: Said, of: Parts) -> Columns:
+    """Of a message that stands by itself; none where a form, or an answer in the chat, may as well be meant."""
+    named, is_of_each = _named(said), "branches" not in of and _OF_EACH.search(said.words)
+    if named == _DUES:
+        is_of_all = said.speaker.roles and "branches" not in of
+        return named if is_of_all and _OF_DUES_AT_A_GLANCE.search(said.words) else ()
+    if not MAY_WANT_ONE.search(said.words):
+        return ()  # 汇总一下
+    if not named:
+        return OVERVIEW if is_of_each and _OF_EVERYTHING.search(said.words) else ()
+    if not wants_a_file(said) and not (named[1:] and is_of_each):
+        return ()
+    if _are_figures(said, named):
+        return named
+    return _summing_up(named) if is_of_each and _is_to_be_summed_up(said) else ()
 
 
 def going_on(said: Said, before: Reading, asked: Said) -> Reading | None:
@@ -125,7 +135,7 @@ def going_on(said: Said, before: Reading, asked: Said) -> Reading | None:
         is_another = not adds and set(named) - set(old.columns)
         kept = {name: one for name, one in old.of.items() if not (is_another and name in ("each", "against"))}
         meant = Wanted(tuple(one for one in dict.fromkeys(columns) if one not in struck), kept | _whose(said))
-        if old.columns and meant.columns and (meant != old or wants_one(said)):
+        if old.columns and meant.columns and (meant != old or not is_a_sheet or by_itself(said)):
             return _as_a_reading(meant)
     return None
 
@@ -178,7 +188,7 @@ def _as_it_was(said: Said, before: Reading, asked: Said) -> Wanted:
         return Wanted(columns, {name: one for name, one in _whose(asked).items() if name != "branches"})
     if _are_figures(asked, columns) or (slots.get("what") == "totals" and _OF_EACH.search(said.words)):
         return Wanted(columns, _whose(asked))
-    is_of_dues = columns == OF_A_FORM["dues"] and "branches" not in _whose(asked)
+    is_of_dues = columns == _DUES and "branches" not in _whose(asked)
     return Wanted(columns if is_of_dues else (), {})
 
 
@@ -188,7 +198,7 @@ def _is_to_be_summed_up(said: Said) -> bool:
 
 def _are_figures(said: Said, columns: Columns) -> bool:
     """Named in so many words; else he might want the records behind them."""
-    if not columns or columns == OF_A_FORM["dues"]:
+    if not columns or columns == _DUES:
         return False
     are_meetings = all(one.figure is Quantity.HELD for one in columns)
     if columns[1:] and not are_meetings:
@@ -215,7 +225,7 @@ def _meant(said: Said) -> Said:
 
 
 def _whose(said: Said) -> Parts:
-    """And of what time: the one that is said last, where he puts himself right.
+    """And of what time: the one that is said last, where he puts himself right. A day tells when it is needed.
 
     Raises:
         Unclear
@@ -226,9 +236,7 @@ def _whose(said: Said) -> Parts:
     if _PUTS_IT_RIGHT.search(said.words) and "time" in words:
         words["time"] = words["time"][-1:]
     found = parts_of(said, words) | ({"secretaries": True} if _THEIR_SECRETARIES.search(said.words) else {})
-    times = [
-        one for one in found.pop("times", ()) if one["from"] != one["to"]
-    ]  # a day tells when it is needed
+    times = [one for one in found.pop("times", ()) if one["from"] != one["to"]]
     if any(one != times[0] for one in times):
         raise Unclear
     if "branches" not in found and "across" not in found and each:
@@ -243,7 +251,7 @@ def _whose(said: Said) -> Parts:
 def _as_a_reading(wanted: Wanted) -> Reading | None:
     """Points alone have a form of their own; people are not listed side by side."""
     columns, of = wanted.columns, {"across": Across.BRANCH, **wanted.of}
-    if columns == OF_A_FORM["dues"] and of["across"] in (Across.BRANCH, Across.MONTH):
+    if columns == _DUES and of["across"] in (Across.BRANCH, Across.MONTH):
         of |= {"across": Across.BRANCH, "each": Across.MONTH}
     across = Across(of["across"])
     if across in (Across.PERSON, Across.NOTHING) or (
