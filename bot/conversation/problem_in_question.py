@@ -117,6 +117,8 @@ def _in_question(message: Message, said: Said, after: After, work: Work) -> InQu
         found = _fitting(said, [one for one in alike if one in before] or alike, ())
         is_sure = _names_its_matter(said, found) or all(one in before for one in found)
         found = found if is_sure else []
+    elif message.intent is Intent.HELP and not words.points_at_it(said.words):
+        return None  # 怎么验收
     elif len(before) == 1 and (is_of_its_course or words.points_at_it(said.words)):
         found, is_sure = before, is_of_its_course and words.points_at_it(said.words)
     elif words.is_of_the_requests(said.words):

@@ -35,4 +35,4 @@ def _going_on(message: Message, work: Work) -> Reading | None:
     if last is None or (waits and (waits.asked_at >= last.asked_at or question.may_be_a_value(said))):
         return None
     before = Reading(Intent(last.readings[0]["intent"]), last.readings[0]["slots"])
-    return asking.going_on(said, before, last.question, marked)
+    return asking.going_on(said, message.reading, before, last.question, marked)

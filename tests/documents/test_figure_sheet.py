@@ -52,7 +52,7 @@ def test_its_numbers_are_those_of_the_chat() -> None:
     assert dict(zip(sheets["overview"][0], sheets["overview"][-1], strict=True)).items() >= {
         ("党员人数", 300),
         ("支委会次数", 258),
-        ("未销号问题数", 11),
+        ("目前未销号问题数", 11),
         ("综合分（最高可达）", "—"),
     }
 

@@ -30,8 +30,10 @@ def may_go_on(said: Said) -> bool:
     return question.may_go_on(said) or sheet.may_go_on(said) or in_talk.may_go_on(said)
 
 
-def going_on(said: Said, before: Reading, its_words: str, marked: Callable[[str], Said]) -> Reading | None:
-    """From the question `before`."""
+def going_on(
+    said: Said, alone: Reading, before: Reading, its_words: str, marked: Callable[[str], Said]
+) -> Reading | None:
+    """From the question `before`. What is a whole one `alone` is not read together with it."""
     earlier = marked(its_words)
     if (as_a_sheet := sheet.going_on(said, before, earlier)) or sheet.wants_a_file(said):
         return as_a_sheet
@@ -42,4 +44,7 @@ def going_on(said: Said, before: Reading, its_words: str, marked: Callable[[str]
         subject = before.slots if is_of_figures else question.subject_of(earlier)
     if subject and question.may_go_on(said) and (bare := question.going_on(said, subject)):
         return bare
-    return in_talk.going_on(said, marked(f"{its_words}，{said.words}")) if in_talk.may_go_on(said) else None
+    is_whole = alone.slots.get("what") == question.FIGURES and not in_talk.puts_it_right(said)
+    if is_whole or not in_talk.may_go_on(said):
+        return None
+    return in_talk.going_on(said, marked(f"{its_words}，{said.words}"))

@@ -31,7 +31,7 @@ _NOT_MEANT = phrase(
 )
 _IS_SOMETHING_ELSE = phrase(
     "提醒|催(?![材数])|通知(?!说)|转告|[让叫请](?:他们|其)[^，。]{0,6}(?:抓|补|交|整改)|[下记开]一?[个条]问题|同意|批准|[怎咋]么[算定排]|算不算|算[^，。]{1,3}还是|为什么|为啥"
-    "|规定(?!动作)|最多[能可得]|没有?[开上搞](?![0-9])|哪[一几]?[类种项方]|达标|排名[和跟、]|[和跟、][^，。]{0,4}排名"
+    "|规定(?!动作)|意思|什么是|最多[能可得]|没有?[开上搞](?![0-9])|哪[一几]?[类种项方]|达标|排名[和跟、]|[和跟、][^，。]{0,4}排名"
     "|扣[^，。]{0,3}分|[积得总]分|(?<!之)星|党小?组(?![在会要])|哪[些个几]?[位人]|党员是谁|我们支部|本支部|咱们?支部"
 )
 _HOW_MANY = phrase(
@@ -68,6 +68,10 @@ def asked(said: Said, usual: Understanding) -> Reading | None:
     with suppress(Unclear):
         return _reading(said)
     return None
+
+
+def puts_it_right(said: Said) -> bool:
+    return _GOES_ON.search(said.words) is not None
 
 
 def may_go_on(said: Said) -> bool:

@@ -44,9 +44,10 @@ _OF_EACH = phrase(
     "(?:[各按分]|[每各]一?个|所有的?|全部|哪个|别的|[0-9二三四十]+个)(?:党?支部|家)|[0-9]{2}家|一家一行|竖着支部|全院"
 )
 _OF_EVERYTHING = phrase(
-    "一览|概[览况]|总览|全[貌景]|盘点|(?:综合|总体|整体|基本|主要|全部)(?:情况|统计)|总表|大表|(?:主要|关键|重要|核心|各项|所有)的?(?:工作)?(?:指标|数据)"
+    "一览|概[览况]|总览|全[貌景]|盘点|(?:综合|总体|整体|基本|主要|全部)(?:情况|统计)|(?<!汇)总表|大表|(?:主要|关键|重要|核心|各项|所有)的?(?:工作)?(?:指标|数据)"
     "|数据汇总|方方面面|(?:重要|该有)的都|啥数?都有|全?能?看[清到]|你定"
 )
+_OF_ONE_THING = phrase("整改|问题|检查|八有|承诺|述职|干部")
 _EACH_TIME = {
     Across.MONTH: phrase("[每各逐按分]一?个?月|哪几?个月|到几月|1[到至~-]12月"),
     Across.QUARTER: phrase("[每各逐按分]一?个?季度|[四4]个季度"),
@@ -58,7 +59,9 @@ _ADDS = phrase("[加添补漏续+]|[带放列算写][上进]|还[想要得缺差
 _IS_MEANT = phrase("[换缩][成到为]|改|只[要统看算]|不[对是]|[说打]错|再来|也来|照这|同样|要.{2,4}的。?$")
 _SPEAKS_OF_IT = phrase("[一两那这][列栏项]|这?[张个]表|[0-9]列")
 _OF_DUES_AT_A_GLANCE = phrase("一[页张览]|总|月|齐|对照")
-_THEIR_SECRETARIES = phrase("(?:^|[、，和： 栏列])(?:支部)?书记(?:姓名|名字)?(?:$|[、，和。 ])")
+_THEIR_SECRETARIES = phrase(
+    "(?:^|[、，和： 栏列]|(?<=支部)(?=书记、))(?:支部)?书记(?:姓名|名字)?(?:$|[、，和。 ])"
+)
 _IS_ANOTHER_MATTER = phrase(
     f"{NAME}|{DAY}|[：？吗哪谁]|补[登记录学]|我[要想得]?请|为什么|[怎咋]么|批|谢|[呢没]。?$"
 )
@@ -102,12 +105,13 @@ def _its_columns(said: Said, of: Parts) -> Columns:
     """Of a message that stands by itself; none where a form, or an answer in the chat, may as well be meant."""
     named, is_of_each = _named(said), "branches" not in of and _OF_EACH.search(said.words)
     if named == _DUES:
-        is_of_all = said.speaker.roles and "branches" not in of
-        return named if is_of_all and _OF_DUES_AT_A_GLANCE.search(said.words) else ()
+        oversees = said.speaker.roles and "branches" not in of
+        return named if oversees and _OF_DUES_AT_A_GLANCE.search(said.words) else ()
     if not MAY_WANT_ONE.search(said.words):
         return ()  # 汇总一下
     if not named:
-        return OVERVIEW if is_of_each and _OF_EVERYTHING.search(said.words) else ()
+        is_of_all = _OF_EVERYTHING.search(said.words) and not _OF_ONE_THING.search(said.words)
+        return OVERVIEW if is_of_each and is_of_all else ()
     if not wants_a_file(said) and not (named[1:] and is_of_each):
         return ()
     if _are_figures(said, named):
