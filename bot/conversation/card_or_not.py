@@ -7,13 +7,14 @@ from bot.affairs import decisions, leave_requests
 from bot.conversation import card_of_a_step, its_stages, several_meetings, what_counts
 from bot.conversation.card_of_a_step import number_on
 from bot.conversation.completing import INSTEAD
-from bot.conversation.deciding import before_him, named_by
+from bot.conversation.deciding import before_him
 from bot.conversation.just_planned import in_place_of_a_record, moved_after_all
 from bot.conversation.not_on_the_card import is_of_something_else
 from bot.conversation.outcomes import onto_card
 from bot.conversation.router import Message
 from bot.conversation.said_anew import for_other_branches, of_other_meetings, with_its_words
 from bot.conversation.spoken_of import shown_last
+from bot.conversation.which_decision import named_by
 from bot.domain.people import Role
 from bot.language.cards import some_of
 from bot.language.cards.afresh import after_a_no, instead_of_that

@@ -11,10 +11,10 @@ from bot.affairs import decisions, extensions, leave_requests, problems
 from bot.affairs.decisions import Matter, ToDecide
 from bot.conversation import problem_named
 from bot.conversation.card_of_a_step import number_on
-from bot.conversation.problem_named import branches_called
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import before_his_eyes
-from bot.conversation.which_problem import likest, people_named, pointed_at, short
+from bot.conversation.which_decision import branches_meant, by_its_number, named_by
+from bot.conversation.which_problem import pointed_at, short
 from bot.domain.people import Role
 from bot.language.choice.labels import label
 from bot.language.context.pointing import is_too_long
@@ -106,7 +106,7 @@ def of_a_decision(
     waiting, said = decisions.of(work, message.sender, message.today), without_what_is_put_off(said)
     if _names_another(message, said, work, waiting):
         return None
-    branches = branches_named(said) if not _by_number(said, waiting) else []
+    branches = branches_named(said) if not by_its_number(said, waiting) else []
     if branches and not (waiting := [one for one in waiting if one.case.item.branch in branches]):
         return None  # whatever waits, it is another branch's
     matters = {one.matter for one in waiting}
@@ -181,7 +181,7 @@ def _signed(
     shown = before_him(message, work, unsigned)
     if not unsigned or not (shown or first.intent is Intent.ACKNOWLEDGE_ITEM):
         return None
-    meant = _by_number(said, unsigned) or (unsigned if of_all(said) else shown or unsigned)
+    meant = by_its_number(said, unsigned) or (unsigned if of_all(said) else shown or unsigned)
     if len(meant) == len(unsigned):
         return Understanding((Reading(Intent.ACKNOWLEDGE_ITEM),))
     return Understanding(tuple(Reading(Intent.ACKNOWLEDGE_ITEM, {"item": _exactly(one)}) for one in meant))
@@ -220,14 +220,16 @@ def _decided(
     if said.says(ProblemCue.THE_PROBLEM_STANDS) and all(one.case.objection is not None for one in meant):
         said_to_it = Verdict.NO
     # two characters that a problem has in common with the message do not make it certain
-    certain = bool(named) and bool(_by_number(said, named) or _branches(message, said) or named == before)
+    certain = bool(named) and bool(
+        by_its_number(said, named) or branches_meant(message, said) or named == before
+    )
     certain = certain and not (said_to_it is Verdict.YES and puts_something_off(said))
     readings = [_reading(one, said, said_to_it, certain=certain) for one in meant]
     if len(readings) == 1:
         return Understanding((readings[0],))
     refuses_time = all(one.matter is Matter.EXTENSION for one in meant) and refuses_them_all(said.words)
     needs_no_reason = said_to_it is Verdict.YES or refuses_time
-    are_a_row = len(_by_number(said, meant)) > 1 and said.says(DeedCue.IS_ONE_CLAUSE)  # 1号、3号的延期同意
+    are_a_row = len(by_its_number(said, meant)) > 1 and said.says(DeedCue.IS_ONE_CLAUSE)  # 1号、3号的延期同意
     if (of_all(said) or are_a_row) and needs_no_reason and len(meant) <= MOST:  # one card shows them all
         return Understanding(tuple(_reading(one, said, said_to_it, certain=False) for one in meant))
     return Understanding(
@@ -345,28 +347,6 @@ _PUTS_RIGHT = frozenset({Intent.AMEND, Intent.EXTEND_ITEM, Intent.APPROVE, Inten
 
 
 # ---------------------------------------------------------------------- which of them
-
-
-def named_by(message: Message, said: Said, waiting: Sequence[ToDecide]) -> list[ToDecide]:
-    """Those whose number, person, branch or matter is named."""
-    by_number = _by_number(said, waiting)
-    if by_number:
-        return by_number
-    branches = _branches(message, said) or set(branches_called(message, said, [one.case for one in waiting]))
-    of_branches = [one for one in waiting if one.case.item.branch in branches]
-    alike = likest(said.words, [one.case for one in of_branches or waiting])
-    return [one for one in of_branches or waiting if one.case in alike] or of_branches
-
-
-def _branches(message: Message, said: Said) -> set[str | None]:
-    """By their names, or by somebody of theirs."""
-    people = [*said.known(), *people_named(message)]
-    return {*(one.branch_on(message.today) for one in people if one != message.sender), *branches_named(said)}
-
-
-def _by_number(said: Said, waiting: Sequence[ToDecide]) -> list[ToDecide]:
-    numbers = {str(number) for number in numbered(plainly(said))}
-    return [one for one in waiting if one.case.item.number in numbers]
 
 
 def before_him(

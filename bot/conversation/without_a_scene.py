@@ -13,6 +13,7 @@ from bot.language.intents import Intent, Reading, Understanding
 from bot.language.rulebook.question import OF_THE_RULEBOOK
 from bot.store.work import Work
 
+LAST_FEW = 8
 _NEED_NO_SCENE = (question.FIGURES, sheet.SHEET, *OF_THE_RULEBOOK)
 
 
@@ -32,6 +33,12 @@ def _going_on(message: Message, work: Work) -> Reading | None:
     said = marked(message.text)
     last = last_question.just_before(message, work)
     waits = waiting.current(message, work)
+    is_a_sheet = last is not None and last.readings[0]["slots"].get("what") == sheet.SHEET
+    if not is_a_sheet and not (waits and waits.shown) and sheet.speaks_of_a_column(said):
+        answers = work.inbox.answers(str(message.address), message.at - last_question.FRESH, LAST_FEW)
+        sent = marked(next(filter(None, (sheet.as_it_was_sent(one.text) for one, _ in answers)), ""))
+        if earlier := sheet.by_itself(sent):
+            return sheet.going_on(said, earlier, sent)
     if last is None or (waits and (waits.asked_at >= last.asked_at or question.may_be_a_value(said))):
         return None
     before = Reading(Intent(last.readings[0]["intent"]), last.readings[0]["slots"])

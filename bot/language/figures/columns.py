@@ -93,7 +93,7 @@ _AT_A_PLACE = phrase(
 )
 
 
-class Named(NamedTuple):
+class ColumnsNamed(NamedTuple):
     wanted: Columns
     struck: Columns
 
@@ -106,7 +106,7 @@ def columns_in(slots: Slots) -> Columns:
     )
 
 
-def named_in(said: Said) -> Named:
+def named_in(said: Said) -> ColumnsNamed:
     """Those that he wants, in his order, and those that he does not."""
     text, struck = with_few_marks(said), list[Tallied]()
     for clause in _CLAUSE.findall(text):
@@ -118,7 +118,7 @@ def named_in(said: Said) -> Named:
             struck += such
             text = text.replace(clause, clause.replace(words, "，"))
     wanted = _in_a_row(said, text)
-    return Named(tuple(one for one in wanted if one not in struck), tuple(struck))
+    return ColumnsNamed(tuple(one for one in wanted if one not in struck), tuple(struck))
 
 
 def by_place(words: str, columns: Columns) -> Columns:
@@ -131,10 +131,10 @@ def by_place(words: str, columns: Columns) -> Columns:
 
 
 def _in_a_row(said: Said, text: str) -> Columns:
-    row, end = _Row(), 0
+    row, end = _Heads(), 0
     for word in _A_WORD.finditer(text):
         kind = _NAMES[(word.lastindex or 1) - 1]
-        events = THREE_AND_ONE if kind == "three_and_one" else ()
+        events: tuple[Event, ...] = THREE_AND_ONE if kind == "three_and_one" else ()
         events = (*THREE_AND_ONE, Event.THEME_DAY) if kind == "all_kinds" else events
         if kind == "event":
             events = tuple(filter(None, [said.marks.value(word[0]).event]))
@@ -143,7 +143,7 @@ def _in_a_row(said: Said, text: str) -> Columns:
     return row.columns()
 
 
-class _Row:
+class _Heads:
     """`events` wait for what is counted of them; a `subject` that is not `measured` is counted by its times."""
 
     def __init__(self) -> None:

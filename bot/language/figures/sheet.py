@@ -59,6 +59,8 @@ _ADDS = phrase("[加添补漏续+]|[带放列算写][上进]|还[想要得缺差
 _IS_MEANT = phrase("[换缩][成到为]|改|只[要统看算]|不[对是]|[说打]错|再来|也来|照这|同样|要.{2,4}的。?$")
 _SPEAKS_OF_IT = phrase("[一两那这][列栏项]|这?[张个]表|[0-9]列")
 _OF_DUES_AT_A_GLANCE = phrase("一[页张览]|总|月|齐|对照")
+_A_COLUMN = phrase("[一两那这][列栏]")
+_WAS_SENT = phrase("(?P<title>.+(?:统计表|情况一览表))，请查收文件。(?:\n栏目：(?P<columns>.+))?")
 _THEIR_SECRETARIES = phrase(
     "(?:^|[、，和： 栏列]|(?<=支部)(?=书记、))(?:支部)?书记(?:姓名|名字)?(?:$|[、，和。 ])"
 )
@@ -67,7 +69,7 @@ _IS_ANOTHER_MATTER = phrase(
 )
 
 
-class Wanted(NamedTuple):
+class WantedSheet(NamedTuple):
     """`of`: whose rows, and of what time."""
 
     columns: Columns
@@ -85,6 +87,17 @@ def wants_a_file(said: Said) -> bool:
     return wants_one(said) and _IS_ASKED_FOR.search(_NOT_WANTED.sub("", said.words)) is not None
 
 
+def speaks_of_a_column(said: Said) -> bool:
+    """再加一列人均学时 is of a sheet, whatever has been said since."""
+    return _A_COLUMN.search(said.words) is not None and _may_change_one(said)
+
+
+def as_it_was_sent(shown: str) -> str:
+    """Words that ask for the sheet of that answer; empty where it has none."""
+    found = _WAS_SENT.match(shown)
+    return f"导出{found['title']}，{found['columns'] or ''}" if found else ""
+
+
 def may_go_on(said: Said) -> bool:
     return wants_one(said) or _may_change_one(said)
 
@@ -97,7 +110,7 @@ def by_itself(said: Said) -> Reading | None:
         of = _whose(said)
         columns = _its_columns(said, of) if said.speaker.roles or of.get("across") in _EACH_TIME else ()
         if columns and (columns[1:] or of.keys() & {"across", "each"} or columns == _DUES):
-            return _as_a_reading(Wanted(columns, of))
+            return _as_a_reading(WantedSheet(columns, of))
     return None
 
 
@@ -138,7 +151,9 @@ def going_on(said: Said, before: Reading, asked: Said) -> Reading | None:
             columns = old.columns
         is_another = not adds and set(named) - set(old.columns)
         kept = {name: one for name, one in old.of.items() if not (is_another and name in ("each", "against"))}
-        meant = Wanted(tuple(one for one in dict.fromkeys(columns) if one not in struck), kept | _whose(said))
+        meant = WantedSheet(
+            tuple(one for one in dict.fromkeys(columns) if one not in struck), kept | _whose(said)
+        )
         if old.columns and meant.columns and (meant != old or not is_a_sheet or by_itself(said)):
             return _as_a_reading(meant)
     return None
@@ -169,7 +184,7 @@ def _of_the_same_subject(said: Said, columns: Columns) -> Columns:
     return tuple(one for one in such if one.figure in figures.OF_SERVICES)
 
 
-def _as_it_was(said: Said, before: Reading, asked: Said) -> Wanted:
+def _as_it_was(said: Said, before: Reading, asked: Said) -> WantedSheet:
     """No columns where there is nothing to go on from."""
     slots = before.slots
     of = {
@@ -178,22 +193,22 @@ def _as_it_was(said: Said, before: Reading, asked: Said) -> Wanted:
         if name in slots
     }
     if slots.get("what") == SHEET:
-        return Wanted(columns_in(slots), of)
+        return WantedSheet(columns_in(slots), of)
     if slots.get("what") == FIGURES:
         events = tuple(map(Event, slots.get("events", ())))
-        return Wanted((Tallied(Quantity(slots["figure"]), events, "per_head" in slots),), of)
+        return WantedSheet((Tallied(Quantity(slots["figure"]), events, "per_head" in slots),), of)
     if not said.speaker.roles:
-        return Wanted((), {})
+        return WantedSheet((), {})
     if before.intent is Intent.EXPORT:
         is_to_be_one = "branch" not in slots and _is_to_be_summed_up(said)
-        return Wanted(OF_A_FORM.get(slots.get("document", ""), ()) if is_to_be_one else (), of)
+        return WantedSheet(OF_A_FORM.get(slots.get("document", ""), ()) if is_to_be_one else (), of)
     columns = _named(asked)
     if _are_figures(asked, columns) and _OF_EACH.search(said.words):
-        return Wanted(columns, {name: one for name, one in _whose(asked).items() if name != "branches"})
+        return WantedSheet(columns, {name: one for name, one in _whose(asked).items() if name != "branches"})
     if _are_figures(asked, columns) or (slots.get("what") == "totals" and _OF_EACH.search(said.words)):
-        return Wanted(columns, _whose(asked))
+        return WantedSheet(columns, _whose(asked))
     is_of_dues = columns == _DUES and "branches" not in _whose(asked)
-    return Wanted(columns if is_of_dues else (), {})
+    return WantedSheet(columns if is_of_dues else (), {})
 
 
 def _is_to_be_summed_up(said: Said) -> bool:
@@ -239,7 +254,9 @@ def _whose(said: Said) -> Parts:
     words = {kind: its for kind, its in among_other_words(meant).items() if kind in _SAY_WHOSE}
     if _PUTS_IT_RIGHT.search(said.words) and "time" in words:
         words["time"] = words["time"][-1:]
-    found = parts_of(said, words) | ({"secretaries": True} if _THEIR_SECRETARIES.search(said.words) else {})
+    found = parts_of(said, words)
+    if _THEIR_SECRETARIES.search(said.words):
+        found["secretaries"] = True
     times = [one for one in found.pop("times", ()) if one["from"] != one["to"]]
     if any(one != times[0] for one in times):
         raise Unclear
@@ -252,7 +269,7 @@ def _whose(said: Said) -> Parts:
     return found | {"period": times[0]} if times else found
 
 
-def _as_a_reading(wanted: Wanted) -> Reading | None:
+def _as_a_reading(wanted: WantedSheet) -> Reading | None:
     """Points alone have a form of their own; people are not listed side by side."""
     columns, of = wanted.columns, {"across": Across.BRANCH, **wanted.of}
     if columns == _DUES and of["across"] in (Across.BRANCH, Across.MONTH):
