@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
 from fractions import Fraction
 
 from bot import wording
@@ -10,7 +9,8 @@ from bot.affairs import ranking
 from bot.affairs.figure_names import FigureName
 from bot.affairs.figures import Counting, may_compare
 from bot.chat import Reply
-from bot.conversation import in_doubt, last_year
+from bot.conversation import in_doubt
+from bot.conversation.figure_asked import as_asked
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import period_of
 from bot.domain import figures, permissions
@@ -73,27 +73,6 @@ def compared(message: Message, work: Work) -> Reply:
     table, days = FigureTable(counting, slots), period_of(message, "against")
     earlier = replace(counting, first=days[0], last=days[1]) if days else None
     return Reply("\n".join(filter(None, [*lead, *(table.against(earlier) if earlier else table.lines())])))
-
-
-def as_asked(message: Message, what: Tallied, work: Work) -> Counting:
-    """Of this year, where no time is said; in January of the one that is being rated."""
-    slots, by, today = message.slots, message.sender, message.today
-    figure, across = what.figure, Across(slots["across"])
-    year = today.year - (
-        today.month == 1 and figure not in figures.OF_THE_ROSTER and last_year.is_open(message, work)
-    )
-    first, last = period_of(message) or (date(year, 1, 1), date(year, 12, 31))
-    if (
-        "period" not in slots
-        and figure in (Quantity.OPEN, Quantity.OVERDUE)
-        and across in (Across.BRANCH, Across.NOTHING)
-    ):
-        first, last = date.min, today
-    everybody = [one.name for one in message.roster.branches] if may_compare(by, figure) else [by.branch]
-    branches = everybody if across is Across.BRANCH else slots.get("branches", everybody)
-    return Counting(
-        work, message.house, by, figure, across, branches, first, last, what.events, what.per_head
-    )
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,6 +9,7 @@ from bot.affairs import ranking
 from bot.affairs.figure_names import FigureName
 from bot.affairs.figures import Counting, may_compare
 from bot.chat import Reply
+from bot.conversation.figure_asked import as_asked
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import period_of
 from bot.domain import figures, permissions
@@ -19,7 +20,6 @@ from bot.language.figures.columns import OF_A_FORM, OVERVIEW, columns_in
 from bot.language.figures.sheet import SHEET
 from bot.language.intents import Intent
 from bot.store.work import Work
-from handlers.figures import as_asked
 
 routes = Router()
 

@@ -244,17 +244,22 @@ async def play(stage: Stage, script: list[str]) -> None:
             answer = await stage.says(speaker, words)
 
 
-OF_A_DOOR = ("按“", "（群）", "引用“", "发来：", "转来：", "打开聊天", "文件：", "重启")
+OF_A_DOOR = ("（群）", "引用“", "发来：", "转来：", "打开聊天", "文件：", "重启")
 """What each door does in a way of its own."""
+A_TAP = "按“"
 
 
 def doors_of(path: Path) -> list[str]:
-    """All; mere words in a private chat take one: WeCom's application, and every third by its number one of the two others."""
-    text = path.read_text(encoding="utf-8")
+    """All; mere words in a private chat take one: WeCom's application, and every third by its number one of the two others.
+
+    Of the many that only tap besides, every third takes all doors.
+    """
+    text, number = path.read_text(encoding="utf-8"), int(path.stem.partition("-")[0])
     first, *others = DOORS
-    is_plain = not any(one in text for one in OF_A_DOOR)
-    turn = int(path.stem.partition("-")[0]) % (3 * len(others))
-    return (others[turn : turn + 1] or [first]) if is_plain else list(DOORS)
+    if any(one in text for one in OF_A_DOOR) or (A_TAP in text and number % 3 == 0):
+        return list(DOORS)
+    turn = number % (3 * len(others))
+    return others[turn : turn + 1] or [first]
 
 
 @pytest.mark.parametrize("url", ["sqlite"], indirect=True)

@@ -4,6 +4,7 @@ It needs a figure, branches, and a word that picks some of them. What is said la
 """
 
 from contextlib import suppress
+from decimal import Decimal
 
 from bot.domain import figures
 from bot.domain.figures import Across, End, Quantity, Tallied
@@ -146,7 +147,7 @@ def _all_of(picks: list[Parts], meant: Said) -> Parts:
     found = next((one for one in picks[::-1] if one.keys() & {"limits", "ends"}), picks[-1])
     if "ends" not in found:
         return found
-    numbers = [int(amount(one or other)) for one, other in _HOW_MANY.findall(meant.words)]
+    numbers = [int(Decimal(amount(one or other) or 0)) for one, other in _HOW_MANY.findall(meant.words)]
     some = [one for one in numbers if 0 < one <= MOST]
     many = some[-1] if some else A_FEW * bool(_WHICH_ONES.search(meant.words))
     return {"ends": found["ends"], "many": many}
