@@ -36,7 +36,13 @@ def what_it_names(said: Said, topic: str) -> str:
     """No words are better than wrong ones. What he has called its topic stays."""
     if re.search(_IS_CALLED_SO.format(re.escape(topic[:A_WORD])), said.words):
         return topic
-    return "、".join(one for one in topic.split("、") if _names_something(said, one))
+    return "、".join(_with_its_number(said, one) for one in topic.split("、") if _names_something(said, one))
+
+
+def _with_its_number(said: Said, title: str) -> str:
+    """解释二 is another text than 解释."""
+    found = re.search(f"{re.escape(title)}[一二三四五](?=[和跟、，。 ]|$)", said.words)
+    return found[0] if found else title
 
 
 def _names_something(said: Said, words: str) -> bool:

@@ -150,10 +150,11 @@ def going_on(said: Said, before: Reading, asked: Said) -> Reading | None:
                 return None  # 把问题导出来 wants the problems
             columns = old.columns
         is_another = not adds and set(named) - set(old.columns)
-        kept = {name: one for name, one in old.of.items() if not (is_another and name in ("each", "against"))}
-        meant = WantedSheet(
-            tuple(one for one in dict.fromkeys(columns) if one not in struck), kept | _whose(said)
-        )
+        now, gone = _whose(said), {"each", "against"} if is_another else set()
+        if "each" in now or now.get("across") in _EACH_TIME:
+            gone.add("period")  # 每个月 is of the whole year
+        kept = {name: one for name, one in old.of.items() if name not in gone}
+        meant = WantedSheet(tuple(one for one in dict.fromkeys(columns) if one not in struck), kept | now)
         if old.columns and meant.columns and (meant != old or not is_a_sheet or by_itself(said)):
             return _as_a_reading(meant)
     return None

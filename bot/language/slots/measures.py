@@ -43,7 +43,7 @@ def its_plan(said: Said) -> Values:
 
 _HE_IS_TOLD_ANYWAY = phrase(f"，(?:麻烦|请|你|帮我)*(?:转告|告诉|通知)[他她]?(?:一|{NUMBER})下[他她]?。?$")
 LABELLED = phrase(
-    "措施(?:(?:写得|[莫别不])[^，。]{2,5}，)?[呢请]?(?:应该?[是为]|改[成为]|更正为|就?是|为|如下|先?[报填]上?[： ]|：|就?写(?!得)|你?这[么样]写)|(?:打算|准备)这么改："
+    "措施(?:(?:写得|表述|[莫别不])[^，。]{2,5}，)?[呢请]?(?:应该?[是为]|改[成为]|更正为|就?是|为|如下|先?[报填]上?[： ]|：|就?写(?!得)|你?这[么样]写)|(?:打算|准备)这么改："
 )
 ITS_FRAME = phrase(
     f"(?:(?<={ITEM})(?:[啊呢嘛，： ]|的|整改|我们?|是|就|先?[报填写]个?)*(?:措施|计划|方案|打算|准备|拟(?!交)|想先|安排(?!{NAME})|这么(?:考虑|[办改弄]))"
@@ -123,6 +123,7 @@ _RATHER_HIM = phrase(
     f"(?:本来|原来)想?[是给让由]?{NAME}(?:负责)?的?(?=[，。 ])|(?<=[，。 ])(?:还?是|换成?){NAME}吧?(?=[，。 ]|$)"
 )
 
+_HE_IS_TO = phrase(f"(?<![^，。； ])(?:请|要求|责成|[望限让叫])[其他她]?(?:务必|须)?[于在]?(?={DAY})")
 _WHO_DOES_IT = phrase(
     f"(?P<from_now_on>[今以往]后(?:由|让){NAME})|{_GIVEN_TO}{NAME}(?:同志)?(?:负责|牵头|整改|[来去]?[改办弄做跑]|盯着)?"
 )
@@ -133,7 +134,7 @@ _BY_WHEN = phrase(
 
 def _measures(said: Said) -> str | None:
     """What will be done: the clauses without item, person and day."""
-    text = _RATHER_HIM.sub("，", said.text)
+    text = _RATHER_HIM.sub("，", _HE_IS_TO.sub("", said.text))
     text = _WHO_DOES_IT.sub(lambda found: found["from_now_on"] or "，", text)
     text = re.sub(f"{NAME}(?:同志)?(?:具体|来)?(?:负责|牵头)", "，", _HE_IS_TOLD_ANYWAY.sub("", text))
     text = re.sub(
