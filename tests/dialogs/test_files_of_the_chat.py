@@ -36,10 +36,11 @@ def test_a_sheet_has_the_figures_of_the_chat_and_a_ledger_the_last_progress() ->
             ("各支部11月到会率比10月怎么样", r"([\d.]+)% → ([\d.]+)%", 100),
         ):
             in_the_chat = told(says("韦娜", question), pattern)
-            _, *rows = rows_of(says("韦娜", "导成Excel"))
+            _, *rows, in_all = rows_of(says("韦娜", "导成Excel"))
+            assert in_all[1] == "合计"
             assert [row[1] for row in rows] == [one.name for one in roster.branches]
             assert len(in_the_chat) > len(rows) / 2
-            for _, branch, *numbers, _ in (row for row in rows if row[1] in in_the_chat):
+            for _, branch, *numbers in (row for row in rows if row[1] in in_the_chat):
                 assert numbers == pytest.approx([one / scale for one in in_the_chat[str(branch)]])
 
         def how_far() -> object:
