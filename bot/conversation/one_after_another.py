@@ -1,6 +1,7 @@
 """Sentences that are each a matter by themselves do together what they do one after the other [decision 211].
 
 Each is answered on trial, as if it were all that he had said. Where the whole comes to something else, they go onto one card.
+What is dictated has no sentences, and is tried where he may have drawn breath [decision 248].
 """
 
 from collections.abc import Callable, Sequence
@@ -13,10 +14,12 @@ from bot.conversation import each_answer
 from bot.conversation.asked_along import THEN
 from bot.conversation.handling import shown_again
 from bot.conversation.hearing import Heard, Listener, MustWrite, is_typed_to_us
+from bot.conversation.in_doubt import NOT_SURE
 from bot.conversation.joining import joined
 from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, tried
-from bot.language.context import how_it_went, sentences, several_asked
+from bot.language.context import how_it_went, replies, sentences, several_asked
+from bot.language.context.breaths import IN_ONE_RUN, breaths
 from bot.language.context.sentences import Sentence, Width
 from bot.language.figures.sheet import SHEET
 from bot.language.intents import (
@@ -53,6 +56,7 @@ class OneAfterAnother:
         self._message, self._whole, self._alone, self._work = message, whole, alone, work
         self._typed = whole.incoming.text
         self._joints = sentences.joints(self._typed)
+        self._has_sentences = False  # each of which is a matter
         self._heard = cache(lambda words: listener.hear(replace(whole.incoming, text=words), whole.roster))
         self._from, self._matter = cache(self._matters_from), cache(self._as_a_matter)
 
@@ -69,6 +73,22 @@ class OneAfterAnother:
             each := each_answer.answered(self._message, self._typed, questions, self._says, self._work)
         ):
             return each
+        return self._at_its_joints(may_write=may_write) or self._in_two_breaths(may_write=may_write)
+
+    def _in_two_breaths(self, *, may_write: bool) -> Reply | None:
+        """The likeliest place with a matter on either side decides, also where the two belong together."""
+        if self._has_sentences:
+            return None
+        for breath in breaths(self._marked(self._typed), self._typed):
+            self._joints = sentences.between_its_ends([breath], self._typed)
+            self._from.cache_clear()
+            self._matter.cache_clear()
+            reply = self._at_its_joints(may_write=may_write)
+            if may_write and (reply or (self._matter(1, 2) and self._matter(0, 1))):
+                return reply
+        return None
+
+    def _at_its_joints(self, *, may_write: bool) -> Reply | None:
         if not self._joints:
             return None
         if not may_write:
@@ -78,11 +98,12 @@ class OneAfterAnother:
                 raise MustWrite
             return None
         matters = self._from(0)
+        self._has_sentences = bool(matters)
         if not any(one.card for one in matters) or not self._falls_short(matters):
             return None
-        replies = [self._says(one.words) for one in matters if not one.card]
+        answers = [self._says(one.words) for one in matters if not one.card]
         deeds = [deed for one in matters for deed in one.card]
-        return joined([*replies, *([shown_again(self._message, deeds, self._work)] if deeds else [])])
+        return joined([*answers, *([shown_again(self._message, deeds, self._work)] if deeds else [])])
 
     def _questions(self) -> list[str]:
         if not several_asked.may_be_several(self._typed):
@@ -140,6 +161,8 @@ class OneAfterAnother:
         if not sentences.may_be_a_matter(said, read.readings):
             return None
         found = self._on_trial(words)
+        if not found.wrote and not found.waits and _is_looked_up(said, read, found):
+            return Answered(words, Sentence(said, read.readings), (), found.reply)
         if found.wrote or (found.is_poor and not found.is_refused):
             return None
         if found.waits:
@@ -150,7 +173,8 @@ class OneAfterAnother:
             read.asked is None and read.sure is Sure.QUITE and read.readings[0].intent is not Intent.OTHER
         )
         asks = read.readings[0].intent not in WRITES and said.in_its_mood().asks
-        is_meant = asks or self._stands_out(first, last)
+        is_declined = found.is_refused and sentences.is_spelt_out(Sentence(said, read.readings))
+        is_meant = asks or is_declined or self._stands_out(first, last)
         return (
             Answered(words, Sentence(said, read.readings), (), found.reply) if is_plain and is_meant else None
         )
@@ -178,6 +202,13 @@ class OneAfterAnother:
         return self._heard(words).sense.understanding
 
 
+def _is_looked_up(said: Said, read: Understanding, found: Tried) -> bool:
+    """…把我今年的学习记录调出来: he wants to see it, and gets it; perhaps with our doubt."""
+    only_reads = read.readings[0].intent not in {*WRITES, Intent.OTHER}
+    is_told = not found.is_refused and replies.tells_something(found.reply.text.removeprefix(NOT_SURE).lstrip())
+    return only_reads and is_told and sentences.wants_to_see(said)
+
+
 def _as_catchwords(heard: Heard) -> list[str]:
     """请假结果: their one question, where the reader has none."""
     read = heard.sense.understanding
@@ -190,6 +221,7 @@ def may_be_several(heard: Heard, work: Work) -> bool:
     incoming = heard.incoming
     has_parts = (
         sentences.joints(incoming.text)
+        or IN_ONE_RUN.search(incoming.text)
         or several_asked.may_be_several(incoming.text)
         or _as_catchwords(heard)
     )

@@ -79,7 +79,11 @@ def joints(text: str) -> list[Joint]:
     is_a_form = not first and (len(_LABEL.findall(unquoted)) > 1 or text.strip().count("\n") > 2)
     if not 0 < len(found) <= MOST_JOINTS or is_a_form or mood.forwarded(text):
         return []
-    return [Joint(0, first.end() if first else 0, Width.STOP), *found, Joint(len(text), 0, Width.STOP)]
+    return between_its_ends(found, text, first.end() if first else 0)
+
+
+def between_its_ends(found: Sequence[Joint], text: str, begins: int = 0) -> list[Joint]:
+    return [Joint(0, begins, Width.STOP), *found, Joint(len(text), 0, Width.STOP)]
 
 
 def _points(text: str) -> Iterator[Joint]:
@@ -175,6 +179,19 @@ def is_a_deed(sentence: Sentence, alone: Sequence[Reading]) -> bool:
     )
 
 
+def is_spelt_out(sentence: Sentence) -> bool:
+    return all(names_it(item_by_item(sentence.said).text, one) for one in sentence.deeds)
+
+
+_WANTS_TO_SEE = phrase(
+    "(?:[想要]看|[你帮给替]我?[看查报])(?:看|查|一[下眼])|想知道|[调列打拉]出来|忘了问"
+)
+
+
+def wants_to_see(said: Said) -> bool:
+    return _WANTS_TO_SEE.search(said.words) is not None
+
+
 _NONE = phrase("(?!)")
 _ITS_WORD = {
     _I.MAKE_UP: phrase("补[学了完齐上过]|已补"),
@@ -220,13 +237,34 @@ def stands_apart(first: Sentence, second: Sentence, width: Width) -> bool:
     if second.said.has(_TURNS_BACK) or _leans_on_its_day(first, second) or _are_of_one_kind(first, second):
         return False
     if _has_words_for_others(first):
-        is_for_us = bool(second.intents & _ONLY_FOR_US) and (turns or "：" not in first.said.words)
+        is_ours = bool(second.intents & _ONLY_FOR_US) or _is_an_order_to_us(first, second, turns=turns)
+        is_for_us = is_ours and (turns or "：" not in first.said.words)
         return second.is_for_himself or is_for_us or _is_his_own_leave(second)
     if _is_more_of_it(first, second) or not _subjects(first).isdisjoint(_subjects(second)):
         return False
     return turns or not (
         second.said.has(_GOES_ON) or _may_explain(first, second) or _may_explain(second, first)
     )
+
+
+_SAYS_YOU = phrase("[你您]|[他她](?!们)")
+_HAS_IT_SENT = phrase("催一?[催下]|[帮替给]我[^，]{0,3}(?:提醒|催|[带捎]|[跟给和告转通])|你[^，]{0,3}(?:发个|提醒|通知)")
+
+
+def _is_an_order_to_us(first: Sentence, second: Sentence, *, turns: bool) -> bool:
+    """Behind words for others: what they could not do, or what he turns to us for."""
+    if WRITES.isdisjoint(second.intents):
+        return turns and wants_to_see(second.said)
+    if second.intents == {_I.NOTIFY}:
+        return _is_one_of_our_reminders(second) and "催" not in first.said.words
+    is_his = second.intents <= {_I.LOG_ACTIVITY, _I.EXTEND_ITEM} and "我" in second.said.words
+    return (is_his or (turns and second.intents == {_I.MOVE_MEETING})) and not second.said.has(_SAYS_YOU)
+
+
+def _is_one_of_our_reminders(sentence: Sentence) -> bool:
+    """Of those who owe something."""
+    kinds = {one.slots.get("what") for one in sentence.deeds}
+    return kinds <= {"make_up", "item", "dues", "check_in"} and _HAS_IT_SENT.search(sentence.said.words) is not None
 
 
 def _is_whole_behind_a_comma(first: Sentence, second: Sentence) -> bool:
@@ -264,6 +302,7 @@ def _are_of_one_kind(first: Sentence, second: Sentence) -> bool:
     are_steps = all("item" in one.slots or one.intent in _STEPS for one in (*first.deeds, *second.deeds))
     is_the_same = bool(first.intents & second.intents) and first.is_for_himself == second.is_for_himself
     is_the_same = is_the_same and not are_two_meetings(first, second)
+    is_the_same = is_the_same and not (_has_words_for_others(first) and _is_one_of_our_reminders(second))
     return are_steps or is_the_same or WRITES.isdisjoint(first.intents | second.intents)
 
 
@@ -313,6 +352,7 @@ def _may_explain(deed: Sentence, other: Sentence) -> bool:
     if other.is_for_himself or not deed.intents & _TELL_WHY:
         return False
     is_its_account = deed.intents & _GIVE_AN_ACCOUNT and other.intents & _MAY_BE_ITS_ACCOUNT
+    is_its_account = is_its_account and not _HAS_IT_SENT.search(other.said.words)
     is_a_reproach = _I.RETURN_ITEM in deed.intents and other.said.words.endswith("呢？")
     return bool(other.intents & _MAY_BE_WHY or is_its_account or is_a_reproach)
 
