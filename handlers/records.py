@@ -30,6 +30,7 @@ from bot.domain.measures.outcome import rounded
 from bot.language.exactly.of_himself import OWN_STUDIES
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.store.work import Work
 
 routes = Router()
@@ -137,8 +138,8 @@ def _hours(message: Message, work: Work, first: date, last: date) -> str:
 
 
 def _beside(message: Message, work: Work, first: date, last: date) -> str:
-    """What is kept of somebody beside meetings: how often he served, and his pledge."""
-    served = len(records.services(work, message.sender, first, last))
+    """What is kept of somebody beside meetings: how often he served and talked, and his pledge. None is told where he asks."""
+    served, talks = len(records.services(work, message.sender, first, last)), _his_talks(message, work, first, last)
     pledges = [
         name
         for pledge in work.ledger.of_people(Pledge, [message.sender.account])
@@ -146,7 +147,9 @@ def _beside(message: Message, work: Work, first: date, last: date) -> str:
         if any(first <= day <= last for day in days)
     ]
     known = _alone(message, work, first, last)
-    known += [f"志愿服务{served}次"] * bool(served) + [f"先锋创绩已{wording.listed(pledges)}"] * bool(pledges)
+    known += [f"志愿服务{served}次"] * bool(served or message.says(Cue.VOLUNTEERING))
+    known += [f"谈心谈话{len(talks)}次"] * bool(talks or message.says(DeedCue.OF_HIS_TALKS))
+    known += [f"先锋创绩已{wording.listed(pledges)}"] * bool(pledges)
     return f"{'，'.join(known)}。" if known else ""
 
 
@@ -165,14 +168,18 @@ def _studied_alone(message: Message, work: Work, first: date, last: date) -> str
     return "".join(f"另有{one}，单独记着，不计入集中学习学时。" for one in _alone(message, work, first, last))
 
 
-def _talks(message: Message, work: Work, first: date, last: date) -> str:
-    """His own, whoever led them."""
+def _his_talks(message: Message, work: Work, first: date, last: date) -> list[str]:
+    """Whoever led them."""
     me = message.sender.name
-    lines = [
+    return [
         f"{wording.day(talk.on)}与{wording.listed(name for name in (*talk.speakers, *talk.partners) if name != me)}"
         for talk in work.studies.talks(message.sender.branch, first, last)
         if me in (*talk.speakers, *talk.partners)
     ]
+
+
+def _talks(message: Message, work: Work, first: date, last: date) -> str:
+    lines = _his_talks(message, work, first, last)
     head = f"{wording.comrade(message.sender)}，{_span(message, first, last)}：谈心谈话{len(lines)}次。"
     return "\n".join([head, *lines[-2 * LATEST :]])
 

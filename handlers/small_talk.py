@@ -45,6 +45,8 @@ def _by_its_tone(message: Message, work: Work) -> Reply | Proposal:
     tone = message.particulars.tone
     if tone is Tone.POLITE:
         return NOTHING
+    if tone is Tone.WISHES:
+        return _wish_back(message, work)
     if tone is Tone.CONTENT:
         return NOTHING if message.address.chat else Reply("好的。")
     if tone is Tone.THANKS:

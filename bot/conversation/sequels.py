@@ -58,7 +58,7 @@ _OF_NOTHING = {
 }
 _WHAT_CAME_OF_IT = ("veto", "leave_on_paper", "no_absence", "must_he_sign", "must_make_up")
 _IS_EXACT = frozenset({"record", "but"})
-_KIND = (Tone.POLITE, Tone.THANKS)
+_KIND = (Tone.POLITE, Tone.WISHES, Tone.THANKS)
 A_MESSAGE = 24
 """More words than these bring their own matter, for whomever they name."""
 A_FEW_WORDS = 8

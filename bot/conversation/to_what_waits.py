@@ -25,6 +25,7 @@ from bot.conversation.with_its_answer import as_one_message
 from bot.domain.refusal import NothingPending
 from bot.language.cards.and_more import has_more_to_settle
 from bot.language.cards.choosing import offered
+from bot.language.cards.drafting.anew import finds_fault
 from bot.language.cards.in_its_word import leaves_it_to_us
 from bot.language.cards.no_no import asks_whether_he_must
 from bot.language.cards.reservations import is_no_answer
@@ -101,6 +102,8 @@ def what_it_is_to_it(
         settled = with_who_was_away(said, waits, settled)
     if settled.how is Settles.CONFIRM and is_only_a_question(said.words):
         return None
+    if settled.how is Settles.CONFIRM and pending.shown and finds_fault(said.words):
+        return Settled(Settles.ASIDE, waits.readings)
     if settled.how in (Settles.CONFIRM, Settles.NEW) and pending.shown and has_more_to_settle(said.words):
         return Settled(Settles.ASIDE, waits.readings)
     if settled.how is Settles.ASIDE and is_a_matter(understanding, said):

@@ -6,15 +6,15 @@ from functools import partial
 
 from bot.chat import Reply
 from bot.conversation import last_question, waiting
-from bot.conversation.handling import together
 from bot.conversation.hearing import MustWrite
 from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, card_of, or_another_card
 from bot.conversation.spoken_of import shown_last
+from bot.conversation.words_anew import is_for_others
 from bot.domain.people import Person
-from bot.language.cards.drafting.dictated import MAY_BE_DICTATED, dictated, speaks_of_words
+from bot.language.cards.drafting.dictated import MAY_BE_DICTATED
 from bot.language.context import how_it_went, replies
-from bot.language.context.what_it_is_about import About, of_his_leave, what_it_is_about, without_it
+from bot.language.context.what_it_is_about import About, of_his_leave, what_it_is_about
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.exactly.as_ordered import OUR_MATTERS, left_over
 from bot.language.exactly.order_to_one import MAY_BE_ONE
@@ -22,8 +22,6 @@ from bot.language.exactly.word_to_one import A_MATTER, WordToOne, word_to_one
 from bot.language.intents import Intent, Reading
 from bot.language.slots.nudging import WORDS
 from bot.language.slots.telling import ANNOUNCED
-from bot.language.text.normalise import clean
-from bot.store.pendings import Pending
 from bot.store.work import Work
 
 _PLEASE_SEE_TO_IT = "请您抽空办一下"
@@ -42,35 +40,15 @@ def on_its_card(
         return usual()
     card = waiting.current(message, work)
     card = card if card is not None and card.expires_at > message.at else None
-    reworded = card and _reworded(card, typed)
     may_be_a_change = card and (
         not card.shown or any(one["intent"] in _MAY_BE_REWORDED for one in card.readings)
     )
     rather = None if may_be_a_change else _as_told(message, work)
-    if (reworded or rather) and not may_write:
+    if rather is None:
+        return usual()
+    if not may_write:
         raise MustWrite
-    if card and reworded:
-        work.pending.drop(card.address)
-        return together(message, reworded, work)
-    return (
-        or_another_card(message, usual, lambda first: card_of(message, rather(first), work), work)
-        if rather
-        else usual()
-    )
-
-
-def _reworded(card: Pending, typed: str) -> list[Reading]:
-    """A card with other words to go out; of one of our reminders, for the one person that it names."""
-    shown = waiting.waits(card).readings if card.shown else ()
-    told = [one for one in shown if _is_for_others(one)]
-    if len(told) != 1 or (WORDS not in told[0].slots and len(told[0].slots.get("names", ())) != 1):
-        return []
-    slots = told[0].slots if WORDS in told[0].slots else {TO: PASSED_ON, "names": told[0].slots["names"]}
-    before, text = slots.get(WORDS, ""), clean(typed)
-    words = dictated(text, before) or without_it(before, text)
-    if not words or (shown[1:] and not speaks_of_words(text)):
-        return []
-    return [Reading(Intent.NOTIFY, {**slots, WORDS: words}) if one is told[0] else one for one in shown]
+    return or_another_card(message, usual, lambda first: card_of(message, rather(first), work), work)
 
 
 def _as_told(message: Message, work: Work) -> Callable[[Tried], list[Reading]] | None:
@@ -94,10 +72,6 @@ def _as_told(message: Message, work: Work) -> Callable[[Tried], list[Reading]] |
     return partial(_rather, message, word, about) if word.whom else None
 
 
-def _is_for_others(one: Reading) -> bool:
-    return one.intent is Intent.NOTIFY and one.slots.get("what") != "remind_me"
-
-
 def _only_other(message: Message, people: list[Person]) -> Person | None:
     others = set(people) - {message.sender}
     return others.pop() if len(others) == 1 else None
@@ -106,7 +80,7 @@ def _only_other(message: Message, people: list[Person]) -> Person | None:
 def _rather(message: Message, word: WordToOne, about: About | None, usual: Tried) -> list[Reading]:
     """Nothing where the usual answer has done something, has another matter on its card, or says as much."""
     names = [word.whom.name] if word.whom else []
-    others = [one for one in usual.waits if not _is_for_others(one) and one.intent is not Intent.AMEND]
+    others = [one for one in usual.waits if not is_for_others(one) and one.intent is not Intent.AMEND]
     if usual.wrote or usual.is_refused or (others and how_it_went.is_a_card(usual.reply.text)):
         return []
     if len(usual.waits) > 1 or how_it_went.answers_before_its_card(usual.reply.text):

@@ -10,6 +10,7 @@ from bot.language.text.closing import has_thanks, only_closes
 from bot.language.weighed.talk import is_only_in_court, is_polite
 
 _THANKS = phrase("^[^学课会]{0,20}(?:唔该|谢谢|多谢|感谢|辛苦|麻烦[你您]了|添麻烦了)[^学课会]{0,4}$")
+_WISHES_US_WELL = phrase("祝[你您]|^[^，。祝]{2,4}快乐")
 BRIEF = 6
 """莫记, 别登了: so short it can only be about what was just done."""
 _TAKES_HIS_LEAVE = phrase("^(?:[行好]了?，?)?没(?:别的|其[他它]的?)事儿?了|^[^，。 ]{0,3}[， ]?(?i:栓q|3q)$")
@@ -19,6 +20,7 @@ class Tone(Enum):
     """Of words that want nothing done."""
 
     POLITE = auto()
+    WISHES = auto()
     EXCUSES = auto()
     CONTENT = auto()
     THANKS = auto()
@@ -32,7 +34,7 @@ class Tone(Enum):
 
 def tone_of(words: str) -> Tone:
     if is_polite(words):
-        return Tone.POLITE
+        return Tone.WISHES if _WISHES_US_WELL.search(words) else Tone.POLITE
     if only_closes(words):
         return Tone.THANKS if has_thanks(words) else Tone.CONTENT
     if is_only_in_court(words):

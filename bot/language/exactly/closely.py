@@ -37,6 +37,7 @@ from bot.language.exactly.put_off import MAY_BE_PUT_OFF, with_its_moment
 from bot.language.exactly.relaying import passed_on
 from bot.language.exactly.side_by_side import with_its_lecturer
 from bot.language.exactly.sureness import with_sureness
+from bot.language.exactly.talked_with import WANTS_IT_DOWN, talked_with
 from bot.language.exactly.telling_a_row import MAY_TELL, told_to_a_row
 from bot.language.exactly.the_other_side import MAY_BE_ASKING, as_it_is_asked
 from bot.language.exactly.the_others import of_all_as_well
@@ -97,6 +98,8 @@ class Closely:
             usual = with_its_story(self.marked(text), usual)
         if NOT_SIGNED.search(text):
             usual = forgot_to_sign(self.marked(text), usual)
+        if WANTS_IT_DOWN.search(text):
+            usual = talked_with(self.marked(text), usual)
         if MAY_BE_A_REMINDER.search(text):
             usual = plain_reminder(self.marked(text), usual)
         if MAY_TELL_ALL.search(text):

@@ -136,7 +136,7 @@ def _own(said: Said, asked: Reading) -> Reading:
     if slots["what"] == "all" and _STILL_OWES.search(said.words):
         slots["what"] = "make_up"
     events = [one.event.value for one in said.values(EVENT) if one.event is not None]
-    events = [] if "和开会" in said.words else events  # 学习和开会: all of them
+    events = [] if _AND_MEETINGS.search(said.words) else events
     if events and slots["what"] in ("all", "attendance") and not _AT_A_MEETING.search(said.text):
         slots |= {"what": "attendance", "events": list(dict.fromkeys(events))}
     return Reading(asked.intent, slots)
@@ -149,10 +149,13 @@ _KINDS_OF_RECORDS = tuple(
             "学时",
             "(?:落下?|缺|参加)了?(?:几|多少)[次回]",
             "请了?(?:几|多少)[次回]",
-            "志愿服务[^，。 ]{0,2}(?:几|多少)",
+            "志愿服务[^，。 ]{0,2}(?:几|多少)|(?:几|多少)[次回]志愿",
+            "谈了?(?:几|多少)[次回]",
         ),
     )
 )
+_AND_MEETINGS = phrase("[和跟、](?:开会|会议?(?![上后前]))|(?:开|的)会议?[和跟、]")
+"""学习和开会, 会和学习: all of them."""
 _IS_DOWN = phrase("[记签登]上了|算到会|签[过了]到|签到了")
 _OURS = phrase("(?:我们|咱们?|本)(?:[那这]个)?(?:党?小?组(?!织)|党?支部)")
 _TURNOUT = phrase("出勤|考勤|到会(?:率|情况)|参学率")

@@ -11,6 +11,7 @@ from bot.language.intents import WRITES, Intent, Sure, Understanding
 from bot.language.marking import away, mood
 from bot.language.marking.names import Directory
 from bot.language.phrase import phrase
+from bot.language.pruning.announced import behind_his_story
 from bot.language.text.courtesy import LONGEST, without_greeting
 from bot.language.text.normalise import without_pictures
 from bot.language.text.secrecy import must_not_enter
@@ -75,6 +76,8 @@ def its_point(
     """As it is where that would change what it is. 好的 leads in only where `nothing_waits` for a yes."""
     if not SHORTEST < len(text) <= LONGEST:
         return text
+    if question := behind_his_story(text, people, read):
+        return question
     rest = _behind_its_lead_in(text, speaker, people)
     words = rest.words if len(rest.words) >= SHORTEST and (nothing_waits or not rest.agrees) else text
     why = _WHY.search(words, max(SHORTEST, len(words) - _ITS_END))
