@@ -138,8 +138,10 @@ def _of_each(held: Sequence[Activity], branches: Sequence[str], event: Event) ->
 
 def _not_logged(held: Sequence[Activity], branches: Sequence[str], event: Event) -> str:
     """A rate says nothing of those who have not logged."""
-    many = len(set(branches) - {one.branch for one in held if one.event is event})
-    return f"另有{many}个支部这段时间没有登记{EVENT_NAMES[event]}" if many else ""
+    logged = {one.branch for one in held if one.event is event}
+    others = [one for one in branches if one not in logged]
+    which = f"：{wording.listed(others)}" * (len(others) <= MOST)
+    return f"另有{len(others)}个支部这段时间没有登记{EVENT_NAMES[event]}{which}" if others else ""
 
 
 @routes.on(

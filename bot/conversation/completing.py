@@ -107,6 +107,8 @@ def of_the_last_deed(
     if "name" in now.slots and len(said.words) > ONLY_A_VALUE and not said.says(Cue.LEAVE):
         # 值庭的是小王，我是去医院 puts nobody else on leave
         now = Reading(now.intent, {slot: one for slot, one in now.slots.items() if slot != "name"})
+        if now == before:
+            return None
     changed = {slot for slot, value in before.slots.items() if now.slots.get(slot) != value}
     if changed and not said.says(Cue.PUTS_RIGHT):
         return None

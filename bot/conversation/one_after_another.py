@@ -10,7 +10,7 @@ from functools import cache, partial
 from typing import Protocol
 
 from bot.chat import Reply
-from bot.conversation import each_answer
+from bot.conversation import each_answer, waiting
 from bot.conversation.asked_along import THEN
 from bot.conversation.handling import shown_again
 from bot.conversation.hearing import Heard, Listener, MustWrite, is_typed_to_us
@@ -32,6 +32,7 @@ from bot.language.intents import (
     Waiting,
 )
 from bot.language.marking.said import Said
+from bot.store.pendings import Pending
 from bot.store.work import Work
 
 
@@ -193,6 +194,7 @@ class OneAfterAnother:
 
     def _on_trial(self, words: str) -> Tried:
         with self._work.savepoint(keep=False):
+            self._work.pending.drop(str(self._message.address))
             return tried(self._message, partial(self._says, words), self._work)
 
     def _marked(self, words: str) -> Said:
@@ -216,8 +218,8 @@ def _as_catchwords(heard: Heard) -> list[str]:
     return [] if is_known or heard.speaker is None else several_asked.one_question(heard.text, heard.speaker)
 
 
-def may_be_several(heard: Heard, work: Work) -> bool:
-    """Typed to us alone, while nothing waits."""
+def may_be_several(message: Message, heard: Heard, work: Work) -> bool:
+    """Typed to us alone, while nothing waits that it could be said to."""
     incoming = heard.incoming
     has_parts = (
         sentences.joints(incoming.text)
@@ -228,4 +230,16 @@ def may_be_several(heard: Heard, work: Work) -> bool:
     is_a_sheet = any(one.slots.get("what") == SHEET for one in heard.sense.understanding.readings)
     if incoming.quoted or incoming.attachment or not has_parts or is_a_sheet:
         return False
-    return is_typed_to_us(incoming, heard.sense.understanding) and not work.pending.get(str(incoming.address))
+    if not is_typed_to_us(incoming, heard.sense.understanding):
+        return False
+    card = work.pending.get(str(incoming.address))
+    return card is None or (bool(card.shown) and _is_of_other_matters(message, heard, card))
+
+
+def _is_of_other_matters(message: Message, heard: Heard, card: Pending) -> bool:
+    """Who dictates goes on without answering the card."""
+    waits, read = waiting.waits(card), heard.sense.understanding.readings
+    kinds = {*(one.intent for one in waits.readings), Intent.AMEND, Intent.CONFIRM, Intent.CANCEL, Intent.OTHER}
+    if not IN_ONE_RUN.search(heard.incoming.text) or any(one.intent in kinds for one in read):
+        return False
+    return message.reader.settle(heard.text, message.sender, message.at, waits).how is Settles.NEW

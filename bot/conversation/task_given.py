@@ -14,7 +14,8 @@ from bot.store.work import Work
 def to_be_told(message: Message, work: Work) -> list[SecondTry]:
     """For when nothing else comes of the words."""
     may_give = message.sender.offices or (
-        message.sender.roles and (message.slots.get("what") == "relay" or message.intent is Intent.OTHER)
+        message.sender.roles
+        and (message.slots.get("what") == "relay" or message.intent in (Intent.OTHER, Intent.EXPORT))
     )
     may_be = may_give and message.tap is None and message.intent is not Intent.REFUSE_SECRET
     task = (

@@ -7,11 +7,12 @@ from bot import wording
 from bot.chat import Reply
 from bot.conversation import last_question, whom
 from bot.conversation.by_themselves import noted
+from bot.conversation.chasing import ranked, those_that_owe
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
 from bot.language.context import replies
-from bot.language.context.of_those_shown import Asks, asked_of_them
+from bot.language.context.of_those_shown import Asks, asked_of_them, at_one_end
 from bot.language.context.replies import is_cut_short
 from bot.language.exactly.the_others import asks_for_the_other_branches
 from bot.language.intents import Intent, Reading, Understanding
@@ -22,12 +23,15 @@ from bot.store.work import Work
 
 MOST_BRANCHES = 8
 """Of so many, one message has room for a few lines each."""
+_OF_POINTS = (Intent.QUERY_RANKING, Intent.QUERY_STANDING, Intent.QUERY_GAP)
 _OF_PEOPLE = ("make_up", "talk", "pledge", "hours", "volunteering")
 _LAPSED = "过了补学期限的不再列在补学名单里。要看哪一次谁没到，可以问那一天，如“上周五学习谁没到”。"
 
 
 def of_those_shown(message: Message, work: Work) -> Understanding | None:
     """None where nothing of the kind has just been asked for."""
+    if at_its_end := _of_those_at_one_end(message, work):
+        return at_its_end
     asks = asked_of_them(clean(message.text)) if message.tap is None else None
     last = last_question.asked_last(message, work) if asks is not None else None
     if asks is None or last is None:
@@ -45,8 +49,8 @@ def of_those_shown(message: Message, work: Work) -> Understanding | None:
             found = (Reading(Intent.QUERY_RANKING),)
         case Asks.THEIR_POINTS if len(branches) > 1 and (duty is None or message.particulars.names("分")):
             found = tuple(reading(Intent.QUERY_STANDING, branch=one) for one in branches)
-        case Asks.THEIR_SECRETARIES if 0 < len(branches) <= MOST_BRANCHES:
-            return noted(f"{_secretaries(message, branches)}。")
+        case Asks.THEIR_SECRETARIES if is_of_many and (theirs := _all_that_owe(message, last, branches, work)):
+            return noted(f"{_secretaries(message, theirs)}。")
         case Asks.WHO_IS_IN_CHARGE if is_of_problems and 0 < len(named) <= MOST_BRANCHES:
             return noted(
                 f"整改找各自的书记：{_secretaries(message, named)}。某一条交给了谁，请带上是第几条再问。"
@@ -58,6 +62,23 @@ def of_those_shown(message: Message, work: Work) -> Understanding | None:
         case Asks.WHO_IS_TOO_LATE if duty == "make_up":
             return noted(_LAPSED)
     return Understanding(found) if found else None
+
+
+def _of_those_at_one_end(message: Message, work: Work) -> Understanding | None:
+    """Of the ranking, also where he has asked about one of its branches since."""
+    places = at_one_end(clean(message.text)) if permissions.may_rank(message.sender) else None
+    last = last_question.asked_last(message, work) if places is not None else None
+    if places is None or (last is not None and last.intent not in _OF_POINTS):
+        return None
+    branches = ranked(message, Reading(Intent.QUERY_RANKING), work)[places]
+    found = tuple(reading(Intent.QUERY_STANDING, branch=one, detail="lost") for one in branches)
+    return Understanding(found) if found else None
+
+
+def _all_that_owe(message: Message, last: Reading, named: list[str], work: Work) -> list[str]:
+    """A long list does not name each of them, or only those that it is not of."""
+    is_whole = named and replies.names_each_branch(shown_last(message, work))
+    return named if is_whole else those_that_owe(message, last, work) or named
 
 
 def _of_his_branch(last: Reading, branch: str) -> Reading:

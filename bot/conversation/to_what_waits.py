@@ -20,6 +20,7 @@ from bot.conversation.card_reworded import (
     with_who_was_away,
 )
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
 from bot.conversation.why_he_cannot import of_those_offered, to_whether_he_wants_it
 from bot.conversation.with_its_answer import as_one_message
 from bot.domain.refusal import NothingPending
@@ -29,6 +30,7 @@ from bot.language.cards.drafting.anew import finds_fault
 from bot.language.cards.in_its_word import leaves_it_to_us
 from bot.language.cards.no_no import asks_whether_he_must
 from bot.language.cards.reservations import is_no_answer
+from bot.language.choice.offering import only_asks
 from bot.language.context.beside_the_subject import is_only_a_question
 from bot.language.context.other_way import against_the_question, on_other_terms, other_way
 from bot.language.exactly.gists import has_gist
@@ -109,6 +111,8 @@ def what_it_is_to_it(
     if settled.how is Settles.ASIDE and is_a_matter(understanding, said):
         return None
     dictates = waits.fills in (WORDS, "note") and settled.how is Settles.ANSWER and not said.asks
+    if waits.fills == WORDS and only_asks(understanding) and waits.question not in shown_last(message, work):
+        return None  # he has been told something else since, and asks on
     if (
         has_gist(understanding)
         and not dictates

@@ -144,7 +144,7 @@ class Dialogue:
 
         def answer(*, is_pieced: bool) -> Reply:
             each = None
-            if not heard.sense.plain and may_be_several(heard, work):
+            if not heard.sense.plain and may_be_several(message, heard, work):
                 each = OneAfterAnother(message, heard, self._listener, self._alone, work)
             found = each and each.answered(may_write=may_write)
             return found or self._as_one(heard, work, may_write=may_write, is_pieced=is_pieced)

@@ -74,6 +74,9 @@ _BOTH = phrase(f"(?:当然|肯定)?(?:[两二2]{_ONE}|俩)?都要[了的吧啊�
 _BOTH_AND_A_GRUMBLE = phrase(
     f"(?:{NUMBER}{_ONE}?)?都要[了的吧啊呀]*[，。！ ]+(?:[你咋怎]|为[啥什]|别)[^，。]{{0,8}}[顶挤冲代漏丢没][^，。]{{0,6}}[。？！]?"
 )
+_BOTH_AMONG_TALK = phrase(
+    f"(?:[哎呀哦啊，]|那|这)*(?:[两二2]{_ONE}|俩)[我俺]?都要[了的吧啊呀]*(?:[，。！ ]+(?:都对|都没错|麻烦|谢谢|辛苦)[^，。]{{0,3}})*[。！]?"
+)
 _POINTS_BACK = phrase("[前上][面头边]|先前|之前|最开始|刚|方才|那一?[个条则俩两]|还是")
 _MAY_BE = phrase(
     "都|一[起块并]|全[要发下记]|俩|[前上后头][面头边一]|先前|之前|刚|方才|那一?[个条则]|也[要发记给]|照[常发排]|漏了"
@@ -135,7 +138,8 @@ def points_back(words: str) -> bool:
 def sorted_out(said: Said, cards: Sequence[Unconfirmed], *, last_waits: bool) -> Sorted | None:
     """None where the words are not of these cards, or say more than yes and no of them."""
     words = said.words
-    if last_waits and len(cards) > 1 and _BOTH_AND_A_GRUMBLE.fullmatch(said.text):
+    wants_both = _BOTH_AND_A_GRUMBLE.fullmatch(said.text) or _BOTH_AMONG_TALK.fullmatch(words)
+    if last_waits and len(cards) > 1 and wants_both:
         return Sorted(frozenset(range(len(cards))[-2:]), frozenset())
     if len(words) > LONGEST or _CHANGES.search(words) or not _VERDICT.search(words):
         return None

@@ -52,6 +52,8 @@ _TELLS = phrase("[了过完假到齐好改开定记报批退]|参加|同意|取�
 _IN_SO_MANY_WORDS = {
     Intent.NOTIFY: phrase("^(?!.*(?:不用|[催醒知]过)).{0,7}(?:转告|通知|提醒|催|[跟和].{2,5}说一?声)"),
     Intent.OBJECT_ITEM: phrase("异议|复核"),
+    Intent.MUTE: phrase("提醒|推送|消息|通知|打扰|静音|[别不]用?再?[发催吵烦]"),
+    Intent.LOG_ACTIVITY: phrase("^(?!.*志愿书)"),
     Intent.LEAVE: phrase("请[^，。]{0,3}假|请一?下"),
     Intent.LOG_TALK: phrase("^(?!.*找我)"),
     Intent.PLAN_MEETING: phrase("[点:]|预告|[安排定]"),

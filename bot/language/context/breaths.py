@@ -29,7 +29,8 @@ _LEADS_IN = phrase("就是|再(?=[记安提给帮把跟通])")
 _ALARM = f"(?:{DAY}|{PART}|{TIME})+(?:记得|你|再)*(?:提醒|[叫喊])我"
 _WHOM = f"(?:{NAME}|大家|大伙|全体|所有)"
 _TELLS = f"(?:转告|告诉|通知(?:一下)?){_WHOM}|[跟给]{_WHOM}[^，]{{0,3}}(?:[说讲]一声|[捎带][个句]话|发个通知)|[捎带][个句]话给|群发"
-_IS_SPELT_OUT = phrase(f"{_ALARM}|{_TELLS}")
+_NO_ALARM = "提醒[^，]{0,8}?(?:不要了|取消)|取消[^，]{0,10}提醒"
+_IS_SPELT_OUT = phrase(f"(?P<own>{_ALARM}|{_NO_ALARM})|{_TELLS}")
 _OPENS_ONE = phrase(
     f"(?<!{DAY})(?<!{PART})(?<!{TIME}){_ALARM}|(?<![你我再烦])(?:麻烦|你|再|顺手|[帮替]我)*(?:{_TELLS})"
     f"|(?<![到至])(?:{ITEM}|{DAY}(?=问题|那个|我们))|(?<![从给催下醒]){BRANCH}"
@@ -76,9 +77,9 @@ def _side(said: Said, text: str) -> _Side:
     """The weights know little of a reminder or a word for somebody, whose content may be anything."""
     weights = {one: weight for one, weight in likely(said.in_its_mood(text)).items() if one not in _NO_MATTER}
     best = max(weights, key=weights.__getitem__)
-    spelt = _IS_SPELT_OUT.findall(text)
+    spelt = list(_IS_SPELT_OUT.finditer(text))
     if len(spelt) == 1 and weights[best] < SPELT_OUT:
-        return _Side(SPELT_OUT, "for himself" if spelt[0].endswith("我") else "for others")
+        return _Side(SPELT_OUT, "for himself" if spelt[0]["own"] else "for others")
     return _Side(weights[best], best)
 
 

@@ -335,7 +335,7 @@ def _subjects(sentence: Sentence) -> set[str]:
 
 
 def _is_an_alarm(one: Reading) -> bool:
-    return one.slots.get("what") == "remind_me"
+    return one.slots.get("what") in ("remind_me", "forget_reminder")
 
 
 def _has_words_for_others(sentence: Sentence) -> bool:

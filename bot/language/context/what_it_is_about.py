@@ -23,6 +23,8 @@ _ANY_MATTER = phrase("党费|假|[委大组活]会|学习|党[课日]|签到|补
 _A_PROBLEM = phrase("[0-9]号(?![之以]?前|到期|截止|一过)")
 _ANY_PROBLEM = phrase("号问题|整改|验收|延期|销号")
 
+_TELLS_OF_A_PROBLEM = phrase(f"{_ANY_PROBLEM.pattern}|签收")
+
 _OF_A_LEAVE = phrase("(?<![放休寒暑])假(?![如期])")
 _ITS_TEXT = phrase("^[^\n]*?\\d+号“([^”]+)”")
 _ON_ITS_DAY = phrase(f"(?m)^({DAY})[^\n]*?({EVENT})")
@@ -92,6 +94,7 @@ def _if_it_goes_on(word: WordToOne, name: str, kind: _Kind, *, is_last: bool) ->
     if (
         _TURNS_AWAY.search("，".join((*word.story, word.words)))
         or _ANY_MATTER.search(told)
+        or (kind in (_DUES, _LEAVE, _MEETING) and _TELLS_OF_A_PROBLEM.search("，".join(word.story)))
         or kind.named.search(told)
     ):
         return None

@@ -7,7 +7,7 @@ from bot.language.intents import SHOWN_FIRST, Intent, Reading, Understanding
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.pruning.standing import NOT_HIS_STUDY
-from bot.language.slots.for_whom import for_others
+from bot.language.slots.for_whom import for_others, there_too
 
 MAY_BE_FOR_OTHERS = phrase("[给帮替代][他她]")
 _OF_ONE_PERSON = frozenset({Intent.LEAVE, Intent.MAKE_UP, Intent.CHECK_IN, Intent.LOG_STUDY})
@@ -21,6 +21,7 @@ def not_his_own(said: Said, read: Understanding) -> Understanding:
         if one.intent in _OF_ONE_PERSON and {"name", "names"}.isdisjoint(one.slots)
     ]
     people = said.part("".join(for_others(said))).known() if own and not said.asks else []
+    people = people or (there_too(said) if [one.intent for one in own] == [Intent.CHECK_IN] else [])
     names = [one.name for one in people if one != said.speaker]
     if not names:
         return read

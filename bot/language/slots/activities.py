@@ -234,6 +234,7 @@ A_SERVICE = phrase(
 _WHO_WENT = phrase(
     f"^.*?(?:去|{DAY}早?|[个名位]人上?)(?=.*(?:{A_SERVICE.pattern}))(?!.*去.*(?:{A_SERVICE.pattern}))"
 )
+_ONLY_WHERE = phrase(f"(?:[敬养]老院|福利院|血站)(?=那?边?去了{NUMBER}[个名位]?人)")
 _HOW_MANY_WENT = phrase(f"(?<=..)(?:去了|来了|一共|[了的]$|[干搞做弄]了(?={LENGTH}?$)).*")
 
 
@@ -243,7 +244,8 @@ def _what_was_done(said: Said, kind: re.Pattern[str]) -> str | None:
         if A_SERVICE.search(piece) and (kind is _DID or not kind.search(said.plain(piece))):
             words = said.plain(_ORNAMENT.sub("", _WHO_WENT.sub("", _HOW_MANY_WENT.sub("", piece))))
             return _LED_IN.sub("", _BEHIND_IT.sub("", re.sub("(?<=区)[做搞]个?", "", words))) or None
-    return None
+    where = _ONLY_WHERE.search(said.text)
+    return where[0] if where else None
 
 
 def _beside_the_kind(said: Said, words: re.Pattern[str]) -> str | None:

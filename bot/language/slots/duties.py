@@ -25,7 +25,7 @@ DUTIES: tuple[tuple[str, re.Pattern[str]], ...] = (
         ),
     ),
     ("leave", phrase("请(?:了|过|的)?假|休假|病假|事假|的假(?![期日的])|假条|的批了?[没吗]")),
-    ("inspection", phrase("检查(?!组|出|发现|[快就马上]*要开始)|没被?查(?:[到过]|$)")),
+    ("inspection", phrase("检查(?!组|出|发现|[快就马上]*要开始)|没被?查(?:[到过]|$)|支部都?查完了")),
 )
 """By what people call it. The first that fits is meant: 整改单没签收 is about the signature."""
 

@@ -2,6 +2,7 @@
 
 import re
 
+from bot.domain.people import Person
 from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -40,6 +41,17 @@ def for_others(said: Said) -> list[str]:
     row = _A_ROW.search(before)
     is_plain = len(named) == (len(re.findall(NAME, row[0])) if row and request["several"] else 1)
     return list(named.values()) if is_plain and bool(row) == bool(request["several"]) else []
+
+
+_HE_WAS_THERE_TOO = phrase(
+    f"^(?!.*我(?:{DAY}|{PART})*[也都]?(?:[去来到]了|参加|签)).*也(?:[去来到]|参加)了.*(?<![别用要])[给帮替代][他她]也?[报签记登]"
+)
+
+
+def there_too(said: Said) -> list[Person]:
+    """老时也去了，给他也报一下: the one who is named, by however many names; the speaker tells nothing of himself."""
+    others = list(dict.fromkeys(one for one in said.known() if one != said.speaker))
+    return others if len(others) == 1 and said.has(_HE_WAS_THERE_TOO) else []
 
 
 def is_for_himself(said: Said) -> bool:
