@@ -139,7 +139,10 @@ def _hours(message: Message, work: Work, first: date, last: date) -> str:
 
 def _beside(message: Message, work: Work, first: date, last: date) -> str:
     """What is kept of somebody beside meetings: how often he served and talked, and his pledge. None is told where he asks."""
-    served, talks = len(records.services(work, message.sender, first, last)), _his_talks(message, work, first, last)
+    served, talks = (
+        len(records.services(work, message.sender, first, last)),
+        _his_talks(message, work, first, last),
+    )
     pledges = [
         name
         for pledge in work.ledger.of_people(Pledge, [message.sender.account])

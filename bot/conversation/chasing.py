@@ -62,7 +62,9 @@ def chased(message: Message, said: Said, first: Reading, last: Reading, work: Wo
     if last.slots.get("duty") in _OF_EACH_MEMBER and to_the_members_themselves(said.words):
         owed = {"what": last.slots["duty"], "branch": ALL}
     of_inspectors = owed.get("what") == "inspectors"
-    of_the_committee = [one for one in said.known() if one.roles and not one.offices and one != message.sender]
+    of_the_committee = [
+        one for one in said.known() if one.roles and not one.offices and one != message.sender
+    ]
     of_secretaries = all(Office.SECRETARY in one.offices for one in (*people, *of_the_committee))
     if _is_of_its_own(said, first, owed) or not (of_inspectors or of_secretaries):
         return None

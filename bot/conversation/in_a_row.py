@@ -197,7 +197,12 @@ class InARow:
             return Rest.OF_THE_CARD
         if yes.turns and (is_another or (yes.firm and _is_a_word_for_one(meant))):
             return Rest.A_MATTER
-        if yes.firm and is_another and deed is Intent.NOTIFY and {one.intent for one in meant.readings} <= DECIDES:
+        if (
+            yes.firm
+            and is_another
+            and deed is Intent.NOTIFY
+            and {one.intent for one in meant.readings} <= DECIDES
+        ):
             return Rest.A_MATTER  # whose leave he grants is not one more to be told
         if to_card is not None and self._is_of_the_card(to_card, is_another=is_another):
             return Rest.OF_THE_CARD

@@ -10,7 +10,7 @@ from functools import cache, partial
 from typing import Protocol
 
 from bot.chat import Reply
-from bot.conversation import each_answer, waiting
+from bot.conversation import all_he_tells, each_answer, waiting
 from bot.conversation.asked_along import THEN
 from bot.conversation.handling import shown_again
 from bot.conversation.hearing import Heard, Listener, MustWrite, is_typed_to_us
@@ -19,8 +19,8 @@ from bot.conversation.joining import joined
 from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, tried
 from bot.language.context import how_it_went, replies, sentences, several_asked
-from bot.language.context.breaths import IN_ONE_RUN, breaths
-from bot.language.context.sentences import Sentence, Width
+from bot.language.context.breaths import IN_ONE_RUN, are_two, breaths, only_adds
+from bot.language.context.sentences import Joint, Sentence, Width
 from bot.language.figures.sheet import SHEET
 from bot.language.intents import (
     WRITES,
@@ -55,7 +55,7 @@ class Alone(Protocol):
 class OneAfterAnother:
     def __init__(self, message: Message, whole: Heard, listener: Listener, alone: Alone, work: Work) -> None:
         self._message, self._whole, self._alone, self._work = message, whole, alone, work
-        self._typed = whole.incoming.text
+        self._listener, self._typed = listener, whole.incoming.text
         self._joints = sentences.joints(self._typed)
         self._has_sentences = False  # each of which is a matter
         self._heard = cache(lambda words: listener.hear(replace(whole.incoming, text=words), whole.roster))
@@ -112,13 +112,22 @@ class OneAfterAnother:
         return several_asked.questions(self._marked(self._typed), self._typed)
 
     def _says(self, words: str) -> Reply:
-        return self._alone(self._heard(words), self._work)
+        heard = self._heard(words)
+        part, usual = (
+            self._listener.message(heard, self._message.sender),
+            partial(self._alone, heard, self._work),
+        )
+        return all_he_tells.on_its_card(
+            replace(part, is_pieced=True), heard.typed, usual, self._work, may_write=True
+        )
 
     def _falls_short(self, matters: Sequence[Answered]) -> bool:
         """Whether the usual answer loses a deed, or passes over a question."""
         usual = self._on_trial(self._typed)
         shown = usual.waits if how_it_went.is_a_card(usual.reply.text) else ()
         deeds = [deed for one in matters for deed in one.card]
+        if self._joints[1].is_guessed and (usual.reply.document or not only_adds(deeds, shown)):
+            return False
         is_put_off = any(one.intent not in WRITES or THEN in one.slots for one in shown)
         asks = not all(one.card for one in matters)
         is_passed_over = asks and not is_put_off and how_it_went.is_only_a_card(usual.reply.text)
@@ -131,7 +140,7 @@ class OneAfterAnother:
             (self._rank(at, rest), (one, *rest))
             for at in range(first + 1, last)
             if (rest := self._from(at)) and (one := self._matter(first, at))
-            if self._are_apart(one, rest[0], self._joints[at].width)
+            if self._are_apart(one, rest[0], self._joints[at])
         ]
         if ways:
             return max(ways, key=lambda way: way[0])[1]
@@ -143,8 +152,10 @@ class OneAfterAnother:
         opens_it = sentences.opens_a_matter(rest[0].sentence.said)
         return len(rest), self._joints[at].width, opens_it, -at if opens_it else at
 
-    def _are_apart(self, one: Answered, following: Answered, width: Width) -> bool:
-        message = self._message
+    def _are_apart(self, one: Answered, following: Answered, joint: Joint) -> bool:
+        message, width = self._message, joint.width
+        if joint.is_guessed and not are_two(one.sentence, following.sentence, width):
+            return False
         if not sentences.stands_apart(one.sentence, following.sentence, width):
             return False
         only_asks = width is Width.STOP and WRITES.isdisjoint(following.sentence.intents)
@@ -207,7 +218,9 @@ class OneAfterAnother:
 def _is_looked_up(said: Said, read: Understanding, found: Tried) -> bool:
     """…把我今年的学习记录调出来: he wants to see it, and gets it; perhaps with our doubt."""
     only_reads = read.readings[0].intent not in {*WRITES, Intent.OTHER}
-    is_told = not found.is_refused and replies.tells_something(found.reply.text.removeprefix(NOT_SURE).lstrip())
+    is_told = not found.is_refused and replies.tells_something(
+        found.reply.text.removeprefix(NOT_SURE).lstrip()
+    )
     return only_reads and is_told and sentences.wants_to_see(said)
 
 
@@ -239,7 +252,13 @@ def may_be_several(message: Message, heard: Heard, work: Work) -> bool:
 def _is_of_other_matters(message: Message, heard: Heard, card: Pending) -> bool:
     """Who dictates goes on without answering the card."""
     waits, read = waiting.waits(card), heard.sense.understanding.readings
-    kinds = {*(one.intent for one in waits.readings), Intent.AMEND, Intent.CONFIRM, Intent.CANCEL, Intent.OTHER}
+    kinds = {
+        *(one.intent for one in waits.readings),
+        Intent.AMEND,
+        Intent.CONFIRM,
+        Intent.CANCEL,
+        Intent.OTHER,
+    }
     if not IN_ONE_RUN.search(heard.incoming.text) or any(one.intent in kinds for one in read):
         return False
     return message.reader.settle(heard.text, message.sender, message.at, waits).how is Settles.NEW

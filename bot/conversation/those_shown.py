@@ -49,7 +49,9 @@ def of_those_shown(message: Message, work: Work) -> Understanding | None:
             found = (Reading(Intent.QUERY_RANKING),)
         case Asks.THEIR_POINTS if len(branches) > 1 and (duty is None or message.particulars.names("分")):
             found = tuple(reading(Intent.QUERY_STANDING, branch=one) for one in branches)
-        case Asks.THEIR_SECRETARIES if is_of_many and (theirs := _all_that_owe(message, last, branches, work)):
+        case Asks.THEIR_SECRETARIES if is_of_many and (
+            theirs := _all_that_owe(message, last, branches, work)
+        ):
             return noted(f"{_secretaries(message, theirs)}。")
         case Asks.WHO_IS_IN_CHARGE if is_of_problems and 0 < len(named) <= MOST_BRANCHES:
             return noted(

@@ -38,8 +38,9 @@ _WHICH = "(?:那|就|先|暂时?|还是|其实|我|刚才的?|[这那][个条]|�
 
 def _no(deed: Intent) -> str:
     verb = ITS_VERB[deed]
-    return f"(?:别|不要)(?:{verb}|弄)了?|不用?(?:{verb}|弄)了|(?<=[先时暂])不(?:{verb})|(?<=[个条])不要了?|拉倒" + (
-        f"|{_WAS_NOT_SO[deed]}" if deed in _WAS_NOT_SO else ""
+    return (
+        f"(?:别|不要)(?:{verb}|弄)了?|不用?(?:{verb}|弄)了|(?<=[先时暂])不(?:{verb})|(?<=[个条])不要了?|拉倒"
+        + (f"|{_WAS_NOT_SO[deed]}" if deed in _WAS_NOT_SO else "")
     )
 
 

@@ -60,11 +60,12 @@ class Width(IntEnum):
 
 
 class Joint(NamedTuple):
-    """One sentence `ends` and the next `begins`."""
+    """One sentence `ends` and the next `begins`; where that `is_guessed`, nothing that he has typed shows it."""
 
     ends: int
     begins: int
     width: Width
+    is_guessed: bool = False
 
 
 def joints(text: str) -> list[Joint]:
@@ -183,9 +184,7 @@ def is_spelt_out(sentence: Sentence) -> bool:
     return all(names_it(item_by_item(sentence.said).text, one) for one in sentence.deeds)
 
 
-_WANTS_TO_SEE = phrase(
-    "(?:[想要]看|[你帮给替]我?[看查报])(?:看|查|一[下眼])|想知道|[调列打拉]出来|忘了问"
-)
+_WANTS_TO_SEE = phrase("(?:[想要]看|[你帮给替]我?[看查报])(?:看|查|一[下眼])|想知道|[调列打拉]出来|忘了问")
 
 
 def wants_to_see(said: Said) -> bool:
@@ -248,7 +247,9 @@ def stands_apart(first: Sentence, second: Sentence, width: Width) -> bool:
 
 
 _SAYS_YOU = phrase("[你您]|[他她](?!们)")
-_HAS_IT_SENT = phrase("催一?[催下]|[帮替给]我[^，]{0,3}(?:提醒|催|[带捎]|[跟给和告转通])|你[^，]{0,3}(?:发个|提醒|通知)")
+_HAS_IT_SENT = phrase(
+    "催一?[催下]|[帮替给]我[^，]{0,3}(?:提醒|催|[带捎]|[跟给和告转通])|你[^，]{0,3}(?:发个|提醒|通知)"
+)
 
 
 def _is_an_order_to_us(first: Sentence, second: Sentence, *, turns: bool) -> bool:
@@ -264,7 +265,10 @@ def _is_an_order_to_us(first: Sentence, second: Sentence, *, turns: bool) -> boo
 def _is_one_of_our_reminders(sentence: Sentence) -> bool:
     """Of those who owe something."""
     kinds = {one.slots.get("what") for one in sentence.deeds}
-    return kinds <= {"make_up", "item", "dues", "check_in"} and _HAS_IT_SENT.search(sentence.said.words) is not None
+    return (
+        kinds <= {"make_up", "item", "dues", "check_in"}
+        and _HAS_IT_SENT.search(sentence.said.words) is not None
+    )
 
 
 def _is_whole_behind_a_comma(first: Sentence, second: Sentence) -> bool:

@@ -189,7 +189,9 @@ def _to_its_end(
     return Stretch(place.start, len(said.text)) if goes_on and not is_apart else place
 
 
-_GOES_ON = phrase("[， ]+(?:不然|否则|要不|免得|省得|因为|以免|所以|建议|我的意见|希望|最好)[^你您]+|[， ]+(?:还有|另外)你的[^帮]+")
+_GOES_ON = phrase(
+    "[， ]+(?:不然|否则|要不|免得|省得|因为|以免|所以|建议|我的意见|希望|最好)[^你您]+|[， ]+(?:还有|另外)你的[^帮]+"
+)
 
 
 def to_pass_on(said: Said) -> str:

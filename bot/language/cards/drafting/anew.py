@@ -18,9 +18,7 @@ _BAD = (
     "[生僵]硬|口语|笼统|模糊|含糊|[啰罗].{0,2}嗦|别扭|难听|唐突|生分|见外|费解|直白|白话|潦草|[绕拗]口|歧义|带情绪|火气|反感|刺耳|伤人|得罪人"
     "|敷衍|冷淡|干巴|气话|[训骂]人|像.{0,2}命令|没头没[尾脑]|误[会解]|官[腔话]|[就光][俩两几]个?字"
 )
-_GOOD = (
-    "客气|礼貌|委婉|婉转|正式|规范|文明|恭敬|尊重|[温柔缓]和|和气|亲切|诚恳|严[肃谨]|书面|客观|具体|详细|完整|清楚|明确|准确|简[洁练明短]|精简|得体|像样|专业"
-)
+_GOOD = "客气|礼貌|委婉|婉转|正式|规范|文明|恭敬|尊重|[温柔缓]和|和气|亲切|诚恳|严[肃谨]|书面|客观|具体|详细|完整|清楚|明确|准确|简[洁练明短]|精简|得体|像样|专业"
 _FINDS_FAULT = phrase(
     f"语气|口[气吻]|腔调|措辞|用词|{_BAD}|(?:太|有点儿?|过于)(?:[长短冲硬凶土虚空直狠绕]|随[便意]|简单|绝对|主观|没?(?:{_GOOD}))|不[够太]?(?:{_GOOD})(?![的地])"
     f"|(?:{_GOOD})一?(?:点儿?|些|下)|[说写讲]得(?:不|太|有点)|没[说写讲](?:完|全|清|明白)|[说写讲](?:[全清]了?|完整|过头了)$|[看听读](?:不[懂明]|着像|得懂)"
@@ -76,12 +74,18 @@ def said_anew(message: str, before: str) -> str:
     words, remark = _bare(message[begins:ends]), message[:begins] + message[ends:]
     if len(remark) < len("改成：") or not (begins or len(remark) > A_SENTENCE):
         return ""
-    if _NAMES_A_PART.search(remark) or _ORDERS_A_CHANGE.search(remark + words[:4]) or _NAMES_A_PART.match(words):
+    if (
+        _NAMES_A_PART.search(remark)
+        or _ORDERS_A_CHANGE.search(remark + words[:4])
+        or _NAMES_A_PART.match(words)
+    ):
         return ""
     is_enough = len(words) >= max(A_SENTENCE, 0 if _IS_TOO_LONG.search(remark) else AS_LONG * len(before))
     is_of_a_part = any(one in before for one in _INSTEAD.findall(f"{remark}，{words}") if one[1:])
     asks_us = mood.asks(words) and not words.startswith("问") and not message.startswith("：", begins)
-    return without_numbers(words) if is_enough and words not in before and not (is_of_a_part or asks_us) else ""
+    return (
+        without_numbers(words) if is_enough and words not in before and not (is_of_a_part or asks_us) else ""
+    )
 
 
 def _bare(words: str) -> str:
@@ -117,7 +121,9 @@ def _behind_his_remarks(message: str, clauses: Sequence[re.Match[str]]) -> int:
     begins, others, has_one = 0, 0, False
     for one in clauses:
         is_a_remark = _is_a_fault(one[0]) or _SAYS_NO.fullmatch(one[0])
-        ends_it = has_one and not others and message.startswith("。", one.end()) and one.end() < len(message) - 1
+        ends_it = (
+            has_one and not others and message.startswith("。", one.end()) and one.end() < len(message) - 1
+        )
         has_one, others = has_one or _is_a_fault(one[0]), 0 if is_a_remark else others + 1
         begins = one.end() if is_a_remark or ends_it else begins
         if others > 1 or message.startswith("。", one.end()):
