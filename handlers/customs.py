@@ -13,12 +13,14 @@ from bot.domain.case import OBJECTION_WORKING_DAYS
 from bot.domain.measures.attendance_rate import AttendanceRate
 from bot.domain.measures.friday_study import FridayStudy
 from bot.domain.measures.meeting_count import MeetingCount
+from bot.domain.measures.rectification import Rectification
 from bot.domain.people import Role
 from bot.domain.rectification import SEVERITY_NAMES
 from bot.domain.standard import Indicator
 from bot.language.exactly.at_a_meeting import FROM_AFAR, UP_TO_THE_BRANCH
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.score_cues import ScoreCue
 from bot.store.ratings import LATEST_MONTH
 from bot.store.work import Work
 
@@ -242,12 +244,26 @@ def pledging(message: Message, work: Work) -> Reply:
 def rectifying(message: Message, work: Work) -> Reply:
     del work
     rules = message.house.standard.rectifying
+    if message.says(ScoreCue.WHAT_IT_COSTS) and (costs := _what_being_late_costs(message)):
+        return Reply(costs)
     terms = wording.listed(f"{SEVERITY_NAMES[one]}{days}天" for one, days in rules.default_days.items())
     return Reply(
         f"问题下达后，支部书记在{rules.acknowledge_working_days}个工作日内签收；改好了说“2号整改完成了”，照片直接发在这里。\n"
         "其他支部的检查员或专职副书记验收：通过就自动销号，不通过的退回再改。\n"
         f"没有另定期限的，{terms}。来不及可以申请延期，最多{rules.extension_max_times}次、{rules.extension_max_days}天，由专职副书记批；逾期要扣分。\n"
         f"有不同意见，下达后{OBJECTION_WORKING_DAYS}个工作日内说“2号有异议”和理由。"
+    )
+
+
+def _what_being_late_costs(message: Message) -> str:
+    standard = message.house.standard
+    closing = next((one for one in standard.indicators if isinstance(one.measure, Rectification)), None)
+    if closing is None:
+        return ""
+    return (
+        f"年度考评里的“{closing.name}”：{wording.punctuated(closing.deduction)}。\n"
+        f"日常检查分另算：逾期每满一周加扣{wording.points(standard.daily.overdue_extra)}。延期批准以前，期限不变。\n"
+        f"{wording.by_the_standard(standard.year)}"
     )
 
 

@@ -9,6 +9,7 @@ from bot.conversation.router import Message, Router
 from bot.conversation.slots import months_asked
 from bot.documents.forms import FORMS
 from bot.domain import permissions
+from bot.domain.dues_rates import percent_of
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
 from bot.language.marking.deed_cues import DeedCue
@@ -158,7 +159,16 @@ def _rates(message: Message) -> str:
         if message.says(DeedCue.RETIRED)
         else "在职的按每月税后工资里相对固定的部分算：3000元及以下交0.5%，超过3000元到5000元交1%，超过5000元到1万元交1.5%，1万元以上交2%"
     )
-    return f"按中组部2008年的党费规定，{rates}。"
+    return f"按中组部2008年的党费规定，{rates}。{_what_it_comes_to(message)}"
+
+
+def _what_it_comes_to(message: Message) -> str:
+    """What counts towards the base is for the branch to say."""
+    base = message.particulars.monthly_pay
+    if base is None:
+        return ""
+    percent = percent_of(base, is_retired=message.says(DeedCue.RETIRED))
+    return f"基数要是{base}元，按{wording.number(percent)}%，每月{wording.number(base * percent / 100)}元。"
 
 
 def _keeper(message: Message) -> str:

@@ -12,7 +12,7 @@ from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import as_one_that_has_been, period_of
 from bot.domain import permissions
-from bot.domain.activity import Leave, Presence, Reason
+from bot.domain.activity import Event, Leave, Presence, Reason
 from bot.domain.ledger import Pledge
 from bot.domain.measures.volunteer import Volunteering
 from bot.ground.clock import ZONE
@@ -141,7 +141,7 @@ def own_make_up(message: Message, work: Work) -> Reply:
         return Reply("\n".join([*coming, "学完说一声“补学完了”就行。"]), aside=_in_private())
     if not owed:
         what = "补学学的是落下那一次的内容。" if message.says(Cue.CONTENT) else ""
-        return Reply(f"{what}{_made_up_lately(message, work)}没有您要补的学习了。", aside=_in_private())
+        return Reply(f"{what}{_made_up_lately(message, work)}没有您要补的学习了。{_missed_for_good(message, work)}", aside=_in_private())
     lines = [owed_study.line(message, work, session) for session in owed]
     example = f"学完后请说“{wording.day(owed[0].held_on)}的学习我补完了”。"
     return Reply("\n".join([f"您还有{len(owed)}次学习要补：", *lines, example]), aside=_in_private())
@@ -244,6 +244,19 @@ def _too_long_ago(message: Message, work: Work, day: date) -> str:
         f"{wording.what_and_when(missed[0])}的补学期限是{wording.day(by)}，已经过了，现在补不计入参学率。"
         f"要记下来，请说“{wording.day(day)}的学习补完了”。"
     )
+
+
+def _missed_for_good(message: Message, work: Work) -> str:
+    """Who asks whether he has missed any would take "nothing to make up" for a no."""
+    since = date(message.today.year, 1, 1)
+    known = work.records.attended(message.sender.account, since, message.today) if message.says(DeedCue.WHETHER_HE_MISSED_ANY) else []
+    days = [
+        wording.day(one.held_on)
+        for one, mark in known
+        if one.event is Event.FRIDAY_STUDY and mark.presence in _NOT_MADE_UP
+        if study.make_up_by(message.house, one.held_on) < message.today
+    ]
+    return f"今年没到也没补的{len(days)}次（{wording.listed(days[-LATEST:])}），已过补学期限。" if days else ""
 
 
 def _made_up_lately(message: Message, work: Work) -> str:

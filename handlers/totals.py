@@ -140,7 +140,7 @@ def _not_logged(held: Sequence[Activity], branches: Sequence[str], event: Event)
     """A rate says nothing of those who have not logged."""
     logged = {one.branch for one in held if one.event is event}
     others = [one for one in branches if one not in logged]
-    which = f"：{wording.listed(others)}" * (len(others) <= MOST)
+    which = f"：{wording.listed(others)}" * (bool(logged) and len(others) <= MOST)
     return f"另有{len(others)}个支部这段时间没有登记{EVENT_NAMES[event]}{which}" if others else ""
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
 from bot import wording
-from bot.affairs import duties, lacking, problems, registers, study
+from bot.affairs import duties, lacking, leave, problems, registers, study
 from bot.affairs.attendance import latest_session
 from bot.affairs.house import House
 from bot.affairs.notices import opening
@@ -33,7 +33,7 @@ class Nudge:
 
 
 def not_checked_in(work: Work, house: House, by: Person, today: date) -> list[Nudge]:
-    """Who has said nothing yet about today's session.
+    """Who has said nothing yet about today's session; who has asked for leave has, granted or not.
 
     Raises:
         NothingToCheckIn: there is none today.
@@ -54,6 +54,7 @@ def not_checked_in(work: Work, house: House, by: Person, today: date) -> list[Nu
         Nudge(person, text)
         for person in silent
         if person != by and permissions.may_see_to(by, person, session, today)
+        if not any(one.event in (None, session.event) for one in leave.standing(work, person, today, today))
     ]
 
 

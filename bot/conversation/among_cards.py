@@ -33,14 +33,14 @@ def answered(message: Message, pending: Pending | None, work: Work) -> Reply | N
     wanted, unwanted = _sorted(message, aside, waits) if aside else ([], [])
     if all(one is waits for one in (*wanted, *unwanted)):
         return _on_one_card(message, waits, work) if waits is not None and _is_typed_to_us(message) else None
-    return _sorted_out(message, pending, wanted, unwanted, work)
+    return shown_once_more(message, pending, wanted, unwanted, work)
 
 
 def come_back_to(message: Message, card: Pending, work: Work) -> Reply | None:
     """刚才那个通知还是发吧, after other answers: the card that still waits is shown where he is now."""
     may_be = card.shown and _is_typed_to_us(message) and points_back(clean(message.text))
-    wanted, _ = _sorted(message, [], card) if may_be and _has_gone_on(message, card, work) else ([], [])
-    return _sorted_out(message, card, wanted, [], work) if wanted else None
+    wanted, _ = _sorted(message, [], card) if may_be and has_gone_on(message, card, work) else ([], [])
+    return shown_once_more(message, card, wanted, [], work) if wanted else None
 
 
 def _on_one_card(message: Message, card: Pending, work: Work) -> Reply | None:
@@ -98,7 +98,7 @@ def _sorted(
     return [cards[at] for at in sorted(told.wanted)], [cards[at] for at in sorted(told.unwanted)]
 
 
-def _sorted_out(
+def shown_once_more(
     message: Message,
     pending: Pending | None,
     wanted: Sequence[Pending],
@@ -121,7 +121,7 @@ def _sorted_out(
         return joined([*dropped, set_aside.once_more(message, together(again, readings, work))])
 
 
-def _has_gone_on(message: Message, card: Pending, work: Work) -> bool:
+def has_gone_on(message: Message, card: Pending, work: Work) -> bool:
     """He has had another answer since."""
     last = work.inbox.last_answer(str(message.address), card.asked_at)
     return last is not None and not (last[0].card is not None and card.token in last[0].card.task_id)

@@ -66,4 +66,6 @@ def with_word_of(card: Pending, message: Message, reply: Reply, work: Work, *, w
 
 def _is_over(one: Reading, message: Message) -> bool:
     last = max(str(one.slots.get(name, "")) for name in ("date", "to"))
+    if one.slots.get("what") == "remind_me":
+        return last <= str(message.today)
     return one.intent in _OF_THE_MOMENT or (one.intent in _AHEAD and last < str(message.today))

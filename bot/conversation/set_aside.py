@@ -26,6 +26,7 @@ MOST = 3
 _PUSHED = "pushed"
 """Stands in the `fills` of a card that he did not want gone."""
 HOW = f"还要的话，请回复“{GO_ON}”。"
+NOT_YET = "还没有，那一条没有点确认。"
 _TOLD_OF_HIMSELF = (Intent.LOG_TALK, Intent.LOG_STUDY, Intent.MAKE_UP)
 _STEPS = (Intent.APPROVE, Intent.REFUSE, Intent.VERIFY_ITEM, Intent.RETURN_ITEM, Intent.PLAN_ITEM)
 _WHICH = ("event", "group", "name", "branch", "item", "what", "activity", "indicator", "part")
@@ -117,7 +118,7 @@ def with_reminder(message: Message, reply: Reply, work: Work) -> Reply:
 def once_more(message: Message, card: Reply) -> Reply:
     """发出去没有, of a card that got no yes: he is told so first."""
     asks = mood.asks(message.text) and card.card is not None
-    return joined([Reply("还没有，那一条没有点确认。"), card]) if asks else card
+    return joined([Reply(NOT_YET), card]) if asks else card
 
 
 def _is_shown_again(kept: Mapping[str, Any], *, lapsed: bool) -> bool:

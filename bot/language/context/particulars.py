@@ -14,6 +14,7 @@ from bot.domain.people import Roster
 from bot.domain.standard import Standard
 from bot.language.cards.meeting_changes import with_topic
 from bot.language.context import pointing, referring, verdicts
+from bot.language.context.his_pay import monthly_pay
 from bot.language.context.tone import BRIEF, Tone, tone_of
 from bot.language.context.which_year import names_last_year
 from bot.language.exactly import doubts
@@ -87,6 +88,10 @@ class Particulars:
     def names(self, *names: str) -> bool:
         """Whether something is called by one of the names that the store or the standard has for it."""
         return any(name and name in self._roster.without_longer_names(self._words, name) for name in names)
+
+    @property
+    def monthly_pay(self) -> int | None:
+        return monthly_pay(self._words)
 
     @property
     def may_miss_it(self) -> bool:

@@ -129,6 +129,8 @@ def _own(said: Said, asked: Reading) -> Reading:
         slots["what"] = "attendance"
     if sum(bool(kind.search(said.words)) for kind in _KINDS_OF_RECORDS) > 1 and slots["what"] != "make_up":
         return Reading(asked.intent, {**slots, "what": "all"})
+    if slots["what"] == "attendance" and _AND_MEETINGS.search(said.words) and said.says(Cue.VOLUNTEERING):
+        return Reading(asked.intent, {**slots, "what": "all"})
     if slots["what"] == "hours" and _TURNOUT.search(said.words):
         slots["what"] = "all"
     if slots["what"] in ("all", "hours", "attendance", "make_up") and _OF_SERVICE.search(said.words):
@@ -154,7 +156,7 @@ _KINDS_OF_RECORDS = tuple(
         ),
     )
 )
-_AND_MEETINGS = phrase("[和跟、](?:开会|会议?(?![上后前]))|(?:开|的)会议?[和跟、]")
+_AND_MEETINGS = phrase("[和跟、](?:开会|会议?(?![上后前]))|(?:开|的)会议?[和跟、啊]")
 """学习和开会, 会和学习: all of them."""
 _IS_DOWN = phrase("[记签登]上了|算到会|签[过了]到|签到了")
 _OURS = phrase("(?:我们|咱们?|本)(?:[那这]个)?(?:党?小?组(?!织)|党?支部)")

@@ -9,7 +9,7 @@ from bot.language.phrase import phrase
 from bot.language.pruning.standing import NOT_HIS_STUDY
 from bot.language.slots.for_whom import for_others, there_too
 
-MAY_BE_FOR_OTHERS = phrase("[给帮替代][他她]")
+MAY_BE_FOR_OTHERS = phrase("[给帮替代][他她]|[让叫托]我[帮代替]")
 _OF_ONE_PERSON = frozenset({Intent.LEAVE, Intent.MAKE_UP, Intent.CHECK_IN, Intent.LOG_STUDY})
 
 

@@ -28,6 +28,7 @@ class RuleQuestion:
     indicator: str | None
     of_points: bool
     of_long_leave: bool
+    of_a_groups_quorum: bool
 
 
 def rule_question(text: str, topic: str, standard: Standard) -> RuleQuestion:
@@ -40,9 +41,11 @@ def rule_question(text: str, topic: str, standard: Standard) -> RuleQuestion:
         indicator=_indicator(words, standard) if of_points or _HOW_OFTEN.search(words) else None,
         of_points=of_points,
         of_long_leave=_OF_A_LONG_LEAVE.search(text) is not None,
+        of_a_groups_quorum=_OF_A_GROUPS_QUORUM.search(text) is not None,
     )
 
 
+_OF_A_GROUPS_QUORUM = phrase("小组会[^，。]{0,8}(?:[到来有要]够?(?:几|多少)个?人|人数|过半|半数)")
 _OF_POINTS = phrase("扣|[几计得加多]分|分值|一票否决|星")
 _OF_A_LONG_LEAVE = phrase("(?:产假|长假|长期|[几两三半]个多?月|半年).*(?:请假|手续|怎么办)")
 _HOW_OFTEN = phrase(

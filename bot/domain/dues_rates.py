@@ -1,0 +1,25 @@
+"""What a member pays a month, by the rule of 2008 [members 10]. The whole base is paid at the rate of its band."""
+
+from decimal import Decimal
+from typing import NamedTuple
+
+
+class Band(NamedTuple):
+    """The last one is not `up_to` anything."""
+
+    up_to: int | None
+    percent: Decimal
+
+
+AT_WORK = (
+    Band(3_000, Decimal("0.5")),
+    Band(5_000, Decimal(1)),
+    Band(10_000, Decimal("1.5")),
+    Band(None, Decimal(2)),
+)
+RETIRED = (Band(5_000, Decimal("0.5")), Band(None, Decimal(1)))
+
+
+def percent_of(base: int, *, is_retired: bool) -> Decimal:
+    bands = RETIRED if is_retired else AT_WORK
+    return next(one.percent for one in bands if one.up_to is None or base <= one.up_to)
