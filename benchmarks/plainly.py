@@ -168,7 +168,9 @@ class Court:
         gone = Rows(("gone", *one) for one in self._before - rows if one[0] in ("leaves", "activities"))
         return Outcome(rows - self._before + gone, at_once, answers, told)
 
-    def answers(self, name: str, messages: Sequence[str], before_the_last: timedelta = timedelta()) -> list[str]:
+    def answers(
+        self, name: str, messages: Sequence[str], before_the_last: timedelta = timedelta()
+    ) -> list[str]:
         began = self._work.at
         with self._work.savepoint(keep=False):
             answers = [self._says(name, one).text for one in messages[:-1]]

@@ -141,7 +141,10 @@ def own_make_up(message: Message, work: Work) -> Reply:
         return Reply("\n".join([*coming, "学完说一声“补学完了”就行。"]), aside=_in_private())
     if not owed:
         what = "补学学的是落下那一次的内容。" if message.says(Cue.CONTENT) else ""
-        return Reply(f"{what}{_made_up_lately(message, work)}没有您要补的学习了。{_missed_for_good(message, work)}", aside=_in_private())
+        return Reply(
+            f"{what}{_made_up_lately(message, work)}没有您要补的学习了。{_missed_for_good(message, work)}",
+            aside=_in_private(),
+        )
     lines = [owed_study.line(message, work, session) for session in owed]
     example = f"学完后请说“{wording.day(owed[0].held_on)}的学习我补完了”。"
     return Reply("\n".join([f"您还有{len(owed)}次学习要补：", *lines, example]), aside=_in_private())
@@ -249,14 +252,20 @@ def _too_long_ago(message: Message, work: Work, day: date) -> str:
 def _missed_for_good(message: Message, work: Work) -> str:
     """Who asks whether he has missed any would take "nothing to make up" for a no."""
     since = date(message.today.year, 1, 1)
-    known = work.records.attended(message.sender.account, since, message.today) if message.says(DeedCue.WHETHER_HE_MISSED_ANY) else []
+    known = (
+        work.records.attended(message.sender.account, since, message.today)
+        if message.says(DeedCue.WHETHER_HE_MISSED_ANY)
+        else []
+    )
     days = [
         wording.day(one.held_on)
         for one, mark in known
         if one.event is Event.FRIDAY_STUDY and mark.presence in _NOT_MADE_UP
         if study.make_up_by(message.house, one.held_on) < message.today
     ]
-    return f"今年没到也没补的{len(days)}次（{wording.listed(days[-LATEST:])}），已过补学期限。" if days else ""
+    return (
+        f"今年没到也没补的{len(days)}次（{wording.listed(days[-LATEST:])}），已过补学期限。" if days else ""
+    )
 
 
 def _made_up_lately(message: Message, work: Work) -> str:

@@ -38,7 +38,9 @@ def rule(message: Message, work: Work) -> Reply:
     standard = message.house.standard
     asked = message.particulars.of_the_rules(str(message.slots.get("topic", "")), standard)
     if asked.of_a_groups_quorum:
-        return Reply(f"党小组会最少要到几个人，标准里没有规定；到的人少，影响的是到会率。\n{wording.by_the_standard(standard.year)}")
+        return Reply(
+            f"党小组会最少要到几个人，标准里没有规定；到的人少，影响的是到会率。\n{wording.by_the_standard(standard.year)}"
+        )
     in_force = _quorum(message, asked.decision) or _study(standard, asked.study)
     quoted = None if in_force or asked.of_points else quoting.quoted(message, work, asked.topic)
     if quoted is not None and not _is_of_something_else(quoted, message, asked.indicator):

@@ -1,6 +1,7 @@
 """Who asks after a matter whose card has had no yes, or wants it done now, is told so and shown the card [decision 251]."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from functools import partial
 
 from bot.chat import Reply
@@ -10,10 +11,12 @@ from bot.conversation.joining import joined
 from bot.conversation.router import Message
 from bot.conversation.second_try import Instead, Tried, or_another_card
 from bot.language.context import how_it_went
-from bot.language.context.card_called import ENOUGH, MAY_CALL_ONE, Wish, how_well_it_fits, wish
-from bot.language.slots.nudging import WORDS
+from bot.language.context.card_called import ENOUGH, LONGEST, SHORTEST, Wish, how_well_it_fits, wish
+from bot.language.intents import Intent
 from bot.store.pendings import Pending
 from bot.store.work import Work
+
+_LEADS = {Wish.ASKS_AFTER_IT: set_aside.NOT_YET, Wish.PERHAPS: "您说的要是下面这一条，它还没有点确认："}
 
 
 def answered(message: Message, usual: Callable[[], Reply], work: Work, *, may_write: bool) -> Reply:
@@ -22,7 +25,7 @@ def answered(message: Message, usual: Callable[[], Reply], work: Work, *, may_wr
     Raises:
         MustWrite: there is something to try, and only the writer can undo it.
     """
-    cards = _out_of_sight(message, work) if MAY_CALL_ONE.search(message.text) else []
+    cards = _out_of_sight(message, work) if SHORTEST <= len(message.text) <= LONGEST else []
     said = message.reader.marked(message.text, message.sender, message.at) if cards else None
     wanted = wish(said) if said is not None else None
     if said is None or wanted is None:
@@ -44,18 +47,25 @@ def _out_of_sight(message: Message, work: Work) -> list[Pending]:
     return [*([waits] if waits and is_one and is_kept else []), *set_aside.cards(message, work)]
 
 
-def _rather(message: Message, card: Pending, waits: Pending | None, wanted: Wish, work: Work, usual: Tried) -> Instead | None:
+def _rather(
+    message: Message, card: Pending, waits: Pending | None, wanted: Wish, work: Work, usual: Tried
+) -> Instead | None:
     """Unless the usual answer has done something else, or shows that card. A question is no yes, and 那条 are no new words."""
     readings, shown = waiting.waits(card).readings, usual.reply.text
-    is_of_its_kind = how_it_went.is_a_card(shown) and any(one.intent is readings[0].intent for one in usual.waits)
-    is_anew = wanted is Wish.WANTS_IT and is_of_its_kind and WORDS not in readings[0].slots
+    is_of_its_kind = how_it_went.is_a_card(shown) and any(
+        one.intent is readings[0].intent for one in usual.waits
+    )
+    is_anew = wanted is Wish.WANTS_IT and is_of_its_kind and readings[0].intent is not Intent.NOTIFY
     is_taken_for_a_yes = wanted is Wish.ASKS_AFTER_IT and waits == card and not usual.waits
+    if wanted is Wish.PERHAPS and not how_it_went.has_lost_the_thread(shown):
+        return None
     if (usual.wrote and not is_taken_for_a_yes) or is_anew or shown.startswith(set_aside.NOT_YET):
         return None
     return partial(_shown, message, card, wanted, work)
 
 
 def _shown(message: Message, card: Pending, wanted: Wish, work: Work) -> Reply:
-    again = among_cards.shown_once_more(message, waiting.current(message, work), [card], [], work)
-    says_so = wanted is Wish.WANTS_IT or again.text.startswith(set_aside.NOT_YET)
-    return again if says_so else joined([Reply(set_aside.NOT_YET), again])
+    again = among_cards.shown_once_more(
+        replace(message, text=""), waiting.current(message, work), [card], [], work
+    )
+    return joined([Reply(_LEADS[wanted]), again]) if wanted in _LEADS else again

@@ -33,6 +33,7 @@ _CALLED = {
     Intent.MOVE_MEETING: Called("定", f"{_MEETING}|改期|改时间"),
     Intent.SUBMIT_ITEM: Called("提?交|报", "整改|问题"),
     Intent.ADD_FINDING: Called("下[达发]?|发", "问题|单子"),
+    Intent.PLAN_ITEM: Called("确认", "分工"),
     Intent.VERIFY_ITEM: Called("确认", "验收|销号"),
     Intent.APPROVE: Called("确认", "批?假|延期"),
     Intent.REVOKE: Called("删[掉除]?", "(?!)"),

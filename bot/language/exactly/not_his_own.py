@@ -7,7 +7,7 @@ from bot.language.intents import SHOWN_FIRST, Intent, Reading, Understanding
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.pruning.standing import NOT_HIS_STUDY
-from bot.language.slots.for_whom import for_others, there_too
+from bot.language.slots.for_whom import for_others, is_asked_to_sign, there_too
 
 MAY_BE_FOR_OTHERS = phrase("[给帮替代][他她]|[让叫托]我[帮代替]")
 _OF_ONE_PERSON = frozenset({Intent.LEAVE, Intent.MAKE_UP, Intent.CHECK_IN, Intent.LOG_STUDY})
@@ -24,7 +24,10 @@ def not_his_own(said: Said, read: Understanding) -> Understanding:
     people = people or (there_too(said) if [one.intent for one in own] == [Intent.CHECK_IN] else [])
     names = [one.name for one in people if one != said.speaker]
     if not names:
-        return read
+        is_for_another = (
+            [one.intent for one in read.readings] == [Intent.CHECK_IN] and own and is_asked_to_sign(said)
+        )
+        return Understanding((Reading(Intent.HELP, {"what": "by_proxy"}),)) if is_for_another else read
     if own[0].intent is Intent.LOG_STUDY:
         is_made_up = "补" in said.words
         return read if is_made_up else Understanding((Reading(Intent.OTHER, {"kind": NOT_HIS_STUDY}),))

@@ -148,7 +148,9 @@ _HAS_ASKED_HIM = phrase(
     f"^[^告催让叫问]*问[了过](?:(?:一|{NUMBER})?下)?{NAME}(?!.*(?:告|[跟和给][^，。]{{1,3}}[说讲]|问|通知|提醒|[催让叫]|[带捎].?话))"
 )
 """我问了一下刘洋，他说…: that is over."""
-_SPEAKS_TO_NOBODY = phrase(f"^(?:{DAY}|{PART}|{TIME})+召?开{EVENT}[， ](?:在|地点)[^，。 ]+[室厅庭]。?$|^{NAME}是(?!不|.*(?:[告问说讲催]|通知|提醒))")
+_SPEAKS_TO_NOBODY = phrase(
+    f"^(?:{DAY}|{PART}|{TIME})+召?开{EVENT}[， ](?:在|地点)[^，。 ]+[室厅庭]。?$|^{NAME}是(?!不|.*(?:[告问说讲催]|通知|提醒))"
+)
 """The 党员 of 支部党员大会 are not spoken to, nor he of whom it is said what he is."""
 _ITS_OCCASION = phrase(
     f"(?:还有|另外|对了|，)*(?P<what>(?=[^我不没]*$).*(?:{DAY}|{TIME}).*?)[，。 ]+(?:麻烦|请|你|[帮替]我|帮忙)*(?:问{{1,2}}|问.下|通知.?下?|告诉)"

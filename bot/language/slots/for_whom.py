@@ -43,8 +43,10 @@ def for_others(said: Said) -> list[str]:
     return list(named.values()) if is_plain and bool(row) == bool(request["several"]) else []
 
 
+_NOT_OF_HIMSELF = f"^(?!.*我(?:{DAY}|{PART})*[也都]?(?:[去来到]了|参加|签))"
+_ASKED_TO_SIGN = phrase(f"{_NOT_OF_HIMSELF}(?!签|到了).*[让叫托]我[帮代替]忙?[他她]?签")
 _HE_WAS_THERE_TOO = phrase(
-    f"^(?!.*我(?:{DAY}|{PART})*[也都]?(?:[去来到]了|参加|签)).*也(?:[去来到]|参加)了.*(?<![别用要])(?:[给帮替代][他她]也?|[让叫托]我[帮代替]忙?)[报签记登]"
+    f"{_NOT_OF_HIMSELF}.*也(?:[去来到]|参加)了.*(?<![别用要])(?:[给帮替代][他她]也?|[让叫托]我[帮代替]忙?)[报签记登]"
 )
 
 
@@ -52,6 +54,11 @@ def there_too(said: Said) -> list[Person]:
     """老时也去了，给他也报一下: the one who is named, by however many names; the speaker tells nothing of himself."""
     others = list(dict.fromkeys(one for one in said.known() if one != said.speaker))
     return others if len(others) == 1 and said.has(_HE_WAS_THERE_TOO) else []
+
+
+def is_asked_to_sign(said: Said) -> bool:
+    """他手机没电了让我帮签一下: whoever it is, it is not the speaker."""
+    return said.has(_ASKED_TO_SIGN)
 
 
 def is_for_himself(said: Said) -> bool:

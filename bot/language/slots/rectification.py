@@ -5,6 +5,7 @@ from collections.abc import Callable, Sequence
 from datetime import date
 
 from bot.language.intents import Intent, Reading, Values
+from bot.language.marking.away import REASON
 from bot.language.marking.days import Day, Tense
 from bot.language.marking.items import as_days, as_items, items
 from bot.language.marking.marks import DAY, ITEM, LENGTH, NAME, NUMBER, PERIOD
@@ -192,6 +193,8 @@ def _readings(
         said.ask(_which_item(intent), lacks="item")
     slots = more(said)
     note = _note(said, found, told=intent is Intent.SUBMIT_ITEM)
+    if note is None and intent is Intent.EXTEND_ITEM and (away := _WHO_IS_AWAY.search(said.text)):
+        note = said.plain(away[0])
     lacks = _WHAT_LACKS.search(_RIGHT_BEHIND.sub("，", said.text)) if intent is Intent.RETURN_ITEM else None
     if lacks is not None and (lacking := said.plain(lacks[1] or lacks[2])) not in (note or ""):
         note = "，".join(filter(None, [lacking, note]))
@@ -205,6 +208,10 @@ _WHAT_LACKS = phrase(
 """2号台账上还差两个人签名，先不过: the reason stands in the clause of the number."""
 
 
+_WHO_IS_AWAY = phrase(
+    f"(?:有{NUMBER}?[个名位]?(?:人|同志)|{NAME})[^，。； 延]{{0,4}}(?:{REASON})[^，。； 延申]*"
+)
+"""In one clause with the number of the problem, it is the reason all the same."""
 _RIGHT_BEHIND = phrase("先?(?=[退打]回)")
 
 
@@ -261,7 +268,8 @@ def _note(said: Said, action: re.Match[str] | None, *, told: bool) -> str | None
     rest = [said.text[start if goes_on else action.end() :], said.text[:start]]  # 换了新的 is not cut in two
     after = re.split(r"[，。；\n]", rest[0])
     before = re.split(r"[，。；\n]", rest[1])
-    return _kept(said, [*before, *after])
+    within = [] if goes_on else re.split(r"[，。； ]", action[0])[1:-1]  # 来不及了，两人出差，延到月底
+    return _kept(said, [*before, *within, *after])
 
 
 def _kept(said: Said, clauses: Sequence[str]) -> str | None:
