@@ -4,7 +4,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 
-class Band(NamedTuple):
+class DuesBand(NamedTuple):
     """The last one is not `up_to` anything."""
 
     up_to: int | None
@@ -12,12 +12,12 @@ class Band(NamedTuple):
 
 
 AT_WORK = (
-    Band(3_000, Decimal("0.5")),
-    Band(5_000, Decimal(1)),
-    Band(10_000, Decimal("1.5")),
-    Band(None, Decimal(2)),
+    DuesBand(3_000, Decimal("0.5")),
+    DuesBand(5_000, Decimal(1)),
+    DuesBand(10_000, Decimal("1.5")),
+    DuesBand(None, Decimal(2)),
 )
-RETIRED = (Band(5_000, Decimal("0.5")), Band(None, Decimal(1)))
+RETIRED = (DuesBand(5_000, Decimal("0.5")), DuesBand(None, Decimal(1)))
 
 
 def percent_of(base: int, *, is_retired: bool) -> Decimal:

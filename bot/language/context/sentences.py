@@ -355,8 +355,8 @@ def _may_explain(deed: Sentence, other: Sentence) -> bool:
         return True  # 连签收都没签，催催刘伟
     if other.is_for_himself or not deed.intents & _TELL_WHY:
         return False
-    is_its_account = deed.intents & _GIVE_AN_ACCOUNT and other.intents & _MAY_BE_ITS_ACCOUNT
-    is_its_account = is_its_account and not _HAS_IT_SENT.search(other.said.words)
+    may_be_its_account = deed.intents & _GIVE_AN_ACCOUNT and other.intents & _MAY_BE_ITS_ACCOUNT
+    is_its_account = may_be_its_account and not _HAS_IT_SENT.search(other.said.words)
     is_a_reproach = _I.RETURN_ITEM in deed.intents and other.said.words.endswith("呢？")
     return bool(other.intents & _MAY_BE_WHY or is_its_account or is_a_reproach)
 

@@ -27,9 +27,10 @@ _NAMES_A_BRANCH = phrase("[0-9一二四三五六七八九十]党?支部")
 
 def behind_his_story(text: str, people: Directory, read: Callable[[str], Understanding]) -> str:
     """Empty where the story is a matter too, or the question needs it."""
-    *_, found = None, *_ANNOUNCES_IT.finditer(text, A_STORY)
-    if found is None or must_not_enter(without_pictures(text)):
+    each = list(_ANNOUNCES_IT.finditer(text, A_STORY))
+    if not each or must_not_enter(without_pictures(text)):
         return ""
+    found = each[-1]
     story, asked = text[: found.start()], text[found.end() :]
     if len(asked) < A_QUESTION or _LEANS_ON_IT.search(asked) or not _HAS_ITS_SUBJECT.search(asked):
         return ""
