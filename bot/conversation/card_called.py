@@ -12,7 +12,6 @@ from bot.conversation.router import Message
 from bot.conversation.second_try import Instead, Tried, or_another_card
 from bot.language.context import how_it_went
 from bot.language.context.card_called import ENOUGH, LONGEST, SHORTEST, Wish, how_well_it_fits, wish
-from bot.language.intents import Intent
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
@@ -52,14 +51,16 @@ def _rather(
 ) -> Instead | None:
     """Unless the usual answer has done something else, or shows that card. A question is no yes, and 那条 are no new words."""
     readings, shown = waiting.waits(card).readings, usual.reply.text
-    is_of_its_kind = how_it_went.is_a_card(shown) and any(
-        one.intent is readings[0].intent for one in usual.waits
-    )
-    is_anew = wanted is Wish.WANTS_IT and is_of_its_kind and readings[0].intent is not Intent.NOTIFY
+    is_shown = wanted is Wish.WANTS_IT and how_it_went.is_a_card(shown) and usual.waits == readings
+    is_settled = waits == card and not usual.waits and how_it_went.has_ended_it(shown.removeprefix("提醒"))
     is_taken_for_a_yes = wanted is Wish.ASKS_AFTER_IT and waits == card and not usual.waits
     if wanted is Wish.PERHAPS and not how_it_went.has_lost_the_thread(shown):
         return None
-    if (usual.wrote and not is_taken_for_a_yes) or is_anew or shown.startswith(set_aside.NOT_YET):
+    if (
+        ((usual.wrote or is_settled) and not is_taken_for_a_yes)
+        or is_shown
+        or shown.startswith(set_aside.NOT_YET)
+    ):
         return None
     return partial(_shown, message, card, wanted, work)
 

@@ -5,6 +5,7 @@ from datetime import date, timedelta
 from bot import wording
 from bot.affairs import leave, records, study
 from bot.affairs.materials import address, quoted
+from bot.affairs.took_part import attended
 from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.domain.activity import AWAY, Activity, Event
@@ -60,7 +61,7 @@ def to_come(message: Message, work: Work) -> list[str]:
 def days_to_come(message: Message, work: Work) -> list[date]:
     """The study that he has asked leave of, and will owe: also one that has been, and is not logged yet."""
     house, today = message.house, message.today
-    logged = {one.held_on for one, _ in work.records.attended(message.sender.account, today - AHEAD, today)}
+    logged = {one.held_on for one, _ in attended(work, house, message.sender, today - AHEAD, today)}
     on_leave = (
         on
         for one in leave.standing(work, message.sender, today - AHEAD, today + LATELY)

@@ -1,7 +1,7 @@
 """Words that put right a meeting on record: which record is meant, and whether they do so at all."""
 
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 from math import inf
 
 from bot.affairs.today import on_now, to_report
@@ -105,7 +105,9 @@ def corrected(
         return None
     of_it = with_its_topic_as_words(said)
     record = on_record.meant(of_it, _recent(message, of_it, work))
-    if record is not None and is_beside_the_meeting(said, record.day):
+    if record is not None and (
+        is_beside_the_meeting(said, record.day) or _is_leave_to_come(said, read, record.day)
+    ):
         return None
     slots = on_record.changes(said, record) if record is not None else {}
     for clause in those_on_leave(said) if record is not None and slots and "leave" not in slots else ():
@@ -355,3 +357,12 @@ def who_came_to(record: Activity, work: Work) -> Slots:
         [one.name for one in marks if one.presence is part] for part in (Presence.ABSENT, Presence.LATE)
     )
     return {"leave": on_leave or None, "absent": absent or None, "late": late or None}
+
+
+def _is_leave_to_come(said: Said, read: Understanding, held_on: date) -> bool:
+    """他今天不能参加下午的小组会 puts right no meeting of another day."""
+    first = read.readings[0]
+    is_ahead = said.names_a_day() and str(first.slots.get("date", "")) >= str(said.today)
+    return (
+        first.intent is Intent.LEAVE and is_ahead and held_on < said.today and len(set(said.values(DAY))) == 1
+    )

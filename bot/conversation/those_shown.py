@@ -7,12 +7,12 @@ from bot import wording
 from bot.chat import Reply
 from bot.conversation import last_question, whom
 from bot.conversation.by_themselves import noted
-from bot.conversation.chasing import ranked, those_that_owe
+from bot.conversation.chasing import those_that_owe
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
 from bot.language.context import replies
-from bot.language.context.of_those_shown import Asks, asked_of_them, at_one_end
+from bot.language.context.of_those_shown import Asks, asked_of_them, is_of_one_end
 from bot.language.context.replies import is_cut_short
 from bot.language.exactly.the_others import asks_for_the_other_branches
 from bot.language.intents import Intent, Reading, Understanding
@@ -30,8 +30,8 @@ _LAPSED = "过了补学期限的不再列在补学名单里。要看哪一次谁
 
 def of_those_shown(message: Message, work: Work) -> Understanding | None:
     """None where nothing of the kind has just been asked for."""
-    if at_its_end := _of_those_at_one_end(message, work):
-        return at_its_end
+    if _is_of_the_ranking(message, work):
+        return Understanding((Reading(Intent.QUERY_RANKING),))
     asks = asked_of_them(clean(message.text)) if message.tap is None else None
     last = last_question.asked_last(message, work) if asks is not None else None
     if asks is None or last is None:
@@ -66,15 +66,11 @@ def of_those_shown(message: Message, work: Work) -> Understanding | None:
     return Understanding(found) if found else None
 
 
-def _of_those_at_one_end(message: Message, work: Work) -> Understanding | None:
-    """Of the ranking, also where he has asked about one of its branches since."""
-    places = at_one_end(clean(message.text)) if permissions.may_rank(message.sender) else None
-    last = last_question.asked_last(message, work) if places is not None else None
-    if places is None or (last is not None and last.intent not in _OF_POINTS):
-        return None
-    branches = ranked(message, Reading(Intent.QUERY_RANKING), work)[places]
-    found = tuple(reading(Intent.QUERY_STANDING, branch=one, detail="lost") for one in branches)
-    return Understanding(found) if found else None
+def _is_of_the_ranking(message: Message, work: Work) -> bool:
+    """Also where he has asked about one of its branches since."""
+    may_be = permissions.may_rank(message.sender) and is_of_one_end(clean(message.text))
+    last = last_question.asked_last(message, work) if may_be else None
+    return last is not None and last.intent in _OF_POINTS
 
 
 def _all_that_owe(message: Message, last: Reading, named: list[str], work: Work) -> list[str]:

@@ -1,10 +1,10 @@
-"""An order to do what the card shows is heard as the word that the card asks for [decision 218]."""
+"""An order to do what the card shows, or to drop it, is heard as the word that the card asks for [decision 218, 251]."""
 
 from functools import partial
 
 from bot.conversation import waiting
 from bot.conversation.hearing import Heard, Listener
-from bot.language.cards import outright_yes
+from bot.language.cards import no_by_name, outright_yes
 from bot.language.cards.go_ahead import MAY_BE_AN_ORDER, go_ahead
 from bot.language.cards.shown import Shown
 from bot.language.context.how_it_went import rows_of_a_card, takes_the_place_of_another
@@ -13,7 +13,7 @@ from bot.language.marking import mood
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
-YES = "确认"
+YES, NO = "确认", "取消"
 ANSWERS_SINCE = 12
 """A card that lies further back is not looked for."""
 
@@ -23,7 +23,8 @@ def in_a_word(heard: Heard, listener: Listener, work: Work) -> str:
     incoming, by = heard.incoming, heard.speaker
     is_typed = not (incoming.tap or incoming.quoted or incoming.attachment or incoming.address.chat)
     may_be_one = MAY_BE_AN_ORDER.search(heard.text) or outright_yes.MAY_BE_ONE.search(heard.text)
-    if by is None or not is_typed or heard.text == YES or not may_be_one:
+    may_be_one = may_be_one or no_by_name.MAY_BE_ONE.search(heard.text)
+    if by is None or not is_typed or heard.text in (YES, NO) or not may_be_one:
         return ""
     card = work.pending.get(str(incoming.address))
     shown = as_shown(card, work) if card is not None and card.expires_at > incoming.at else None
@@ -35,6 +36,8 @@ def in_a_word(heard: Heard, listener: Listener, work: Work) -> str:
         partial(reader.closely, speaker=by, at=incoming.at),
     )
     is_before_him = shown.is_in_sight and incoming.at - card.asked_at <= waiting.JUST
+    if shown.is_in_sight and no_by_name.is_one(said.words, shown):
+        return NO
     if is_before_him and (
         outright_yes.gives_up_the_one_before(said, shown)
         or outright_yes.is_one(said, waiting.waits(card), by_itself)

@@ -2,7 +2,6 @@
 
 from enum import Enum
 
-from bot.language.marking.numbers import small
 from bot.language.phrase import phrase
 
 _SO, _END = "(?:那么?|[，。 ])*", "[呢啊呀吗？?。 ]*"
@@ -27,16 +26,14 @@ LONGEST = 18
 
 
 _AT_ONE_END = phrase(
-    "(?:排名?)?(?:(?P<last>最后面?|倒数|垫底|排在?最?后面?)的?|(?:排在?)?最?前面?的?)那?(?P<many>[一两二三四五1-5])[个家名](?:支部)?[都各是]*"
+    "(?:排名?)?(?:(?:最后面?|倒数|垫底|排在?最?后面?)的?|(?:排在?)?最?前面?的?)那?[一两二三四五1-5][个家名](?:支部)?[都各是]*"
     f"(?:扣分?在哪[儿里]?了?|(?:为什么|为啥)(?:扣分|这么低)?|扣了(?:什么|啥|多少)分?|(?:多少|几)分|的?扣分明细){_END}"
 )
 
 
-def at_one_end(words: str) -> slice | None:
-    """最后那两个都扣在哪了: their places among all, the best first."""
-    found = _AT_ONE_END.fullmatch(words)
-    many = small(found["many"]) if found else None
-    return None if not found or not many else slice(-many, None) if found["last"] else slice(many)
+def is_of_one_end(words: str) -> bool:
+    """最后那两个都扣在哪了"""
+    return _AT_ONE_END.fullmatch(words) is not None
 
 
 def asked_of_them(words: str) -> Asks | None:

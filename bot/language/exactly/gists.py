@@ -109,6 +109,7 @@ _TO_BE_WRITTEN = phrase("(?:帮我|给我|请|麻烦)(?:登记|记)(?:一?下|�
 _HOW_MANY_ASK = phrase("(?:多少|几个?)人请了?假|请假的?(?:总?人数|有?多少|有几)")
 _WHO_HAS_NOT = phrase("[没未差缺欠][^，。]{1,6}的(?:人|同志)?都?[是有](?:谁|哪[些几])[^，。]{0,3}$")
 """Names are wanted, and no rule will do."""
+_OF_OTHERS = phrase("各|全院|所有|其[他它]|别的|哪[些个几家]+支部|[0-9一二三四五六七八九十]党?支部")
 _LOGS_IT_LATE = phrase("请?[给帮替][^，。我]{2,8}补[登录]")
 _OF_A_REMINDER = phrase("提醒|[叫喊]我")
 
@@ -221,7 +222,9 @@ def _may_be_meant(gist: str, said: Said) -> bool:
         return False
     if gist == "own_dues" and speaker.roles and said.branch_name(default=False) not in (None, speaker.branch):
         return False
-    if gist == "all_calendars" and said.names_own_branch():
+    if gist == "all_calendars" and (
+        said.names_own_branch() or not (speaker.roles or _OF_OTHERS.search(said.words))
+    ):
         return False
     if gist == "overview" and said.marks.has(MarkKind.ITEM):
         return False  # 3号问题的具体情况

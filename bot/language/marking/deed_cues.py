@@ -31,6 +31,7 @@ class DeedCue(Shade):
     ONLY_ASKS_FOR_HIM = "^(?!.*(?:[批准]|同意)).*[帮替给][他她]请个?假。?$"
     AND_THOSE_ON_LEAVE = "(?:还有|以及|加上|[和跟])(?:之前|已经)?请[了过]?假的(?:那?[一两俩三仨四几][位个人]?|那[位个]|同志|人)?[，。 ]?(?:[以之]?外[，。 ]?)?(?:其[他余]|别的|剩下)"
     WHETHER_HE_MISSED_ANY = "[缺落漏][了过下啥什几]|缺课"
+    WANTS_LESS_OR_ANOTHER = "[去删拿]掉|不[要用写是对]|别|只|[又再另还]|重"
     OF_HIS_TALKS = "谈[心话了过]"
     ITS_CONTENT = "内容"
     LECTURE_IS_OVER = "课[讲上]完|[讲上]完课"

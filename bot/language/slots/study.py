@@ -16,7 +16,7 @@ from bot.language.slots.lengths import in_all, is_of_something_else
 from bot.language.slots.topics import take_topic
 
 _FEELING = phrase(
-    "收获|感触|感想|真是|真好|太好|满满|哈哈|精彩|受益|有意思|辛苦|讲得|真不错|不错|很好|有点长|好累|无聊|感谢|谢谢|期待"
+    "收获|感触|感想|真是|真好|太好|满满|哈哈|精彩|受益|有意思|辛苦|讲得|真不错|不错|很好|有点长|好累|无聊|(?:感谢|谢谢)(?!.{0,3}(?:批准|提醒|理解))|期待"
 )
 
 

@@ -11,7 +11,7 @@ from bot.language.phrase import phrase
 from bot.language.text.secrecy import without_numbers
 
 LONGEST, A_SENTENCE, MOST_REMARKS, A_REMARK = 160, 6, 4, 22
-AS_LONG = 0.7
+A_CLAUSE, AS_LONG = 9, 0.7
 """Fewer words than that share of the old ones may be meant for a part of them."""
 _CLAUSE = phrase("(?:“[^”]*”|[^，。；：！？… \n])+")
 _BAD = (
@@ -47,6 +47,9 @@ _ORDERS_A_CHANGE = phrase("[加添补][上一个句]|[加写补]进|再[加添�
 _IS_ANOTHER_MATTER = phrase(
     "^(?:另外|对了|顺便|还有|确认|再[发写来跟给通])|[先别不]+[发登]了?。?$|算了|不是[给发]|想想|(?:通知|转告|告诉|提醒我)[^，。的正内]{0,8}："
 )
+_PUTS_A_FACT_RIGHT = phrase("不对|错|另外|严重|较重|期限|^(?:好|行|可以|对)")
+_ARE_NO_WORDING = phrase("^[0-9]+号(?:退|通过|验收|销号|延)|[那半这]句|只留")
+"""A whole deed, or an order about a part."""
 _IS_TOO_LONG = phrase("[啰罗].{0,2}嗦|太长|简|短|官[腔话]|一句话|整个|重新?[说写]")
 _INSTEAD = phrase("(?:^|，)(?:把|不是)?“?([^，。“”]{1,14}?)”?(?:[改换][成为到]?|不要|去掉|删)")
 
@@ -72,6 +75,11 @@ def said_anew(message: str, before: str) -> str:
     ends, first = clauses[-1].end(), clauses[:MOST_REMARKS]
     begins = _behind_a_colon(message, first) or _behind_a_verb(first) or _behind_his_remarks(message, first)
     words, remark = _bare(message[begins:ends]), message[:begins] + message[ends:]
+    if _ARE_NO_WORDING.search(words):
+        return ""
+    is_only_led_to = not _FINDS_FAULT.search(remark) and not message.startswith("：", begins)
+    if is_only_led_to and (len(words) < max(A_CLAUSE, len(before)) or _PUTS_A_FACT_RIGHT.search(message)):
+        return ""
     if len(remark) < len("改成：") or not (begins or len(remark) > A_SENTENCE):
         return ""
     if (
@@ -95,7 +103,7 @@ def _bare(words: str) -> str:
 
 
 _IN_QUOTES = phrase("[^“【]{0,6}[“【]([^“”]{8,})[”】][吧啊]?")
-_WILL_DO = phrase("就得了$")
+_WILL_DO = phrase("^是(?![否不])|就得了$")
 
 
 def _is_a_fault(clause: str) -> bool:
