@@ -178,7 +178,8 @@ def with_the_right_words(said: Said, fault: str) -> str:
     return fault.replace(found["old"], new[: len(new) - said_twice], 1)
 
 
-_A_PART = phrase("第[0-9一二三四五六七八九十]{1,3}([章节讲篇卷编])")
+_NTH = "[0-9一二三四五六七八九十]{1,3}"
+_A_PART = phrase(f"第{_NTH}([章节讲篇卷编])(?:[至到]第?{_NTH}\\1)?")
 
 
 def with_another_part(words: str, topic: str) -> str:

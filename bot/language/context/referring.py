@@ -232,14 +232,15 @@ def is_only_a_day(said: Said) -> bool:
 
 
 _STUDIED_INSTEAD = phrase(
-    "(?:内容|书名|题目|篇目)(?:(?:[写搞记弄]错了|不对)[， ]*)?(?:应该?是|是|改[成为]|写成)[：， ]*《?([^，。？ 《》你]{2,30})"
+    "(?:内容|书名|题目|篇目)(?:(?:[写搞记弄]错了|不对|有误|不完整)[， ]*)?(?:应[该当]?[是为]|是|改[成为]|(?:更正|变更)为|写成)[：， ]*"
+    "(?:(《[^》]+》第[^，。？ ]{2,12})|《?([^，。？ 《》你]{2,30}))"
 )
 
 
 def studied_instead(text: str) -> str:
     """书名搞错了，是……; empty where none is named."""
     found = _STUDIED_INSTEAD.search(text)
-    return found[1].rstrip("吧啊哈") if found else ""
+    return (found[1] or found[2]).rstrip("吧啊哈") if found else ""
 
 
 _THAT_DAYS = phrase(f"(?<![是为成到])({DAY})(?:{PART}|{TIME}| )*(?:[开上搞]的|那[次个场天]的?|的)?{EVENT}")
