@@ -5,7 +5,8 @@ from dataclasses import replace
 from functools import partial
 
 from bot.chat import Reply
-from bot.conversation import among_cards, set_aside, waiting
+from bot.conversation import among_cards, not_of_it, set_aside, waiting
+from bot.conversation.change_by_change import facts_of
 from bot.conversation.hearing import MustWrite
 from bot.conversation.joining import joined
 from bot.conversation.router import Message
@@ -30,12 +31,18 @@ def answered(message: Message, usual: Callable[[], Reply], work: Work, *, may_wr
     if said is None or wanted is None:
         return usual()
     fits = [how_well_it_fits(said, waiting.waits(one).readings, one.shown) for one in cards]
-    if max(fits) < ENOUGH:
+    card = cards[fits.index(max(fits))]
+    if max(fits) < ENOUGH or not_of_it.is_done(message, card, work):
         return usual()
     if not may_write:
         raise MustWrite
-    card, waits = cards[fits.index(max(fits))], waiting.current(message, work)
-    return or_another_card(message, usual, partial(_rather, message, card, waits, wanted, work), work)
+    still_waits = card == waiting.current(message, work) and card.expires_at > message.at
+
+    def rather(first: Tried) -> Instead | None:
+        is_needed = _is_needed(wanted, card, first, still_waits=still_waits)
+        return partial(_shown, message, card, wanted, work) if is_needed else None
+
+    return or_another_card(message, usual, rather, work)
 
 
 def _out_of_sight(message: Message, work: Work) -> list[Pending]:
@@ -46,23 +53,18 @@ def _out_of_sight(message: Message, work: Work) -> list[Pending]:
     return [*([waits] if waits and is_one and is_kept else []), *set_aside.cards(message, work)]
 
 
-def _rather(
-    message: Message, card: Pending, waits: Pending | None, wanted: Wish, work: Work, usual: Tried
-) -> Instead | None:
-    """Unless the usual answer has done something else, or shows that card. A question is no yes, and 那条 are no new words."""
-    readings, shown = waiting.waits(card).readings, usual.reply.text
-    is_shown = wanted is Wish.WANTS_IT and how_it_went.is_a_card(shown) and usual.waits == readings
-    is_settled = waits == card and not usual.waits and how_it_went.has_ended_it(shown.removeprefix("提醒"))
-    is_taken_for_a_yes = wanted is Wish.ASKS_AFTER_IT and waits == card and not usual.waits
-    if wanted is Wish.PERHAPS and not how_it_went.has_lost_the_thread(shown):
-        return None
-    if (
-        ((usual.wrote or is_settled) and not is_taken_for_a_yes)
-        or is_shown
-        or shown.startswith(set_aside.NOT_YET)
-    ):
-        return None
-    return partial(_shown, message, card, wanted, work)
+def _is_needed(wanted: Wish, card: Pending, usual: Tried, *, still_waits: bool) -> bool:
+    """Not where the usual answer has done something, or shows that card; but a question is no yes to it."""
+    shown, has_ended_it = usual.reply.text, still_waits and not usual.waits
+    if wanted is Wish.PERHAPS:
+        return not usual.wrote and how_it_went.has_lost_the_thread(shown)
+    if wanted is Wish.ASKS_AFTER_IT:
+        return (has_ended_it or not usual.wrote) and not shown.startswith(set_aside.NOT_YET)
+    on_it = [facts_of(one.slots) for one in usual.waits]
+    has_it_all = all(facts_of(one.slots) in on_it for one in waiting.waits(card).readings)
+    is_put_right = still_waits and not waiting.has_replaced(card, usual.reply)
+    is_shown = how_it_went.is_a_card(shown) and (has_it_all or is_put_right)
+    return not (usual.wrote or has_ended_it or is_shown)
 
 
 def _shown(message: Message, card: Pending, wanted: Wish, work: Work) -> Reply:

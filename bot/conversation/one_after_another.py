@@ -35,6 +35,8 @@ from bot.language.marking.said import Said
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
+_MAY_BE_TO_A_CARD = frozenset({Intent.AMEND, Intent.CONFIRM, Intent.CANCEL, Intent.OTHER})
+
 
 @dataclass(frozen=True, slots=True)
 class Answered:
@@ -53,11 +55,21 @@ class Alone(Protocol):
 
 
 class OneAfterAnother:
-    def __init__(self, message: Message, whole: Heard, listener: Listener, alone: Alone, work: Work) -> None:
+    def __init__(
+        self,
+        message: Message,
+        whole: Heard,
+        listener: Listener,
+        alone: Alone,
+        work: Work,
+        breath: Joint | None = None,
+    ) -> None:
+        """At the joints that he has typed, or at one place where he may have drawn `breath`."""
         self._message, self._whole, self._alone, self._work = message, whole, alone, work
         self._listener, self._typed = listener, whole.incoming.text
-        self._joints = sentences.joints(self._typed)
-        self._has_sentences = False  # each of which is a matter
+        self._joints = (
+            sentences.between_its_ends([breath], self._typed) if breath else sentences.joints(self._typed)
+        )
         self._heard = cache(lambda words: listener.hear(replace(whole.incoming, text=words), whole.roster))
         self._from, self._matter = cache(self._matters_from), cache(self._as_a_matter)
 
@@ -78,14 +90,12 @@ class OneAfterAnother:
 
     def _in_two_breaths(self, *, may_write: bool) -> Reply | None:
         """The likeliest place with a matter on either side decides, also where the two belong together."""
-        if self._has_sentences:
-            return None
+        if may_write and self._joints and self._from(0):
+            return None  # its sentences are known
         for breath in breaths(self._marked(self._typed), self._typed):
-            self._joints = sentences.between_its_ends([breath], self._typed)
-            self._from.cache_clear()
-            self._matter.cache_clear()
-            reply = self._at_its_joints(may_write=may_write)
-            if may_write and (reply or (self._matter(1, 2) and self._matter(0, 1))):
+            two = OneAfterAnother(self._message, self._whole, self._listener, self._alone, self._work, breath)
+            reply = two._at_its_joints(may_write=may_write)
+            if may_write and (reply or (two._matter(1, 2) and two._matter(0, 1))):
                 return reply
         return None
 
@@ -99,7 +109,6 @@ class OneAfterAnother:
                 raise MustWrite
             return None
         matters = self._from(0)
-        self._has_sentences = bool(matters)
         if not any(one.card for one in matters) or not self._falls_short(matters):
             return None
         answers = [self._says(one.words) for one in matters if not one.card]
@@ -113,13 +122,9 @@ class OneAfterAnother:
 
     def _says(self, words: str) -> Reply:
         heard = self._heard(words)
-        part, usual = (
-            self._listener.message(heard, self._message.sender),
-            partial(self._alone, heard, self._work),
-        )
-        return all_he_tells.on_its_card(
-            replace(part, is_pieced=True), heard.typed, usual, self._work, may_write=True
-        )
+        part = replace(self._listener.message(heard, self._message.sender), is_pieced=True)
+        usual = partial(self._alone, heard, self._work)
+        return all_he_tells.on_its_card(part, heard.typed, usual, self._work, may_write=True)
 
     def _falls_short(self, matters: Sequence[Answered]) -> bool:
         """Whether the usual answer loses a deed, or passes over a question."""
@@ -252,13 +257,7 @@ def may_be_several(message: Message, heard: Heard, work: Work) -> bool:
 def _is_of_other_matters(message: Message, heard: Heard, card: Pending) -> bool:
     """Who dictates goes on without answering the card."""
     waits, read = waiting.waits(card), heard.sense.understanding.readings
-    kinds = {
-        *(one.intent for one in waits.readings),
-        Intent.AMEND,
-        Intent.CONFIRM,
-        Intent.CANCEL,
-        Intent.OTHER,
-    }
+    kinds = _MAY_BE_TO_A_CARD | {one.intent for one in waits.readings}
     if not IN_ONE_RUN.search(heard.incoming.text) or any(one.intent in kinds for one in read):
         return False
     return message.reader.settle(heard.text, message.sender, message.at, waits).how is Settles.NEW

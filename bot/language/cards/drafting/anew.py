@@ -24,6 +24,7 @@ _FINDS_FAULT = phrase(
     f"|(?:{_GOOD})一?(?:点儿?|些|下)|[说写讲]得(?:不|太|有点)|没[说写讲](?:完|全|清|明白)|[说写讲](?:[全清]了?|完整|过头了)$|[看听读](?:不[懂明]|着像|得懂)"
     "|不像(?:个|.{0,4}[话见知])|不好听|[这那][种样么](?:话|[写说讲])[^，。]{0,6}[不太]|不能这[么样][写说讲]|(?:信息|理由|说服力)不[够全足强]"
 )
+_ONLY_A_REMARK = phrase("(?:[写说]得|这[话样么]|太|有点|语气|口气|措辞)[^，。 ]{1,9}。?")
 _SAYS_NO = phrase("(?:[哎呀嗯啊哦呃诶别]|不[行好妥对]|等[等下]|等一下|那个|emm+)+[啊吧了哈]?")
 _ANEW = "我?(?:重新?[说写讲编拟]|再[说讲])(?:一[遍下条])?|重来|换[个种][说讲]法"
 _LEADS_TO_IT = phrase(
@@ -61,7 +62,8 @@ def finds_fault(message: str) -> bool:
 
 
 def only_finds_fault(message: str) -> bool:
-    return finds_fault(message) and len(message) < 2 * A_SENTENCE and len(_CLAUSE.findall(message)) == 1
+    """写得有点笼统了; and not 是记录不完整, which may be the fault itself."""
+    return _ONLY_A_REMARK.fullmatch(message) is not None and finds_fault(message)
 
 
 def said_anew(message: str, before: str) -> str:
