@@ -50,7 +50,7 @@ def _out_of_sight(message: Message, work: Work) -> list[Pending]:
     waits = waiting.current(message, work)
     is_one = waits is not None and waits.shown and among_cards.has_gone_on(message, waits, work)
     is_kept = waits is not None and message.at - waits.asked_at <= set_aside.KEPT
-    return [*([waits] if waits and is_one and is_kept else []), *set_aside.cards(message, work)]
+    return [*([waits] if waits and is_one and is_kept else []), *set_aside.overlooked(message, work)]
 
 
 def _is_needed(wanted: Wish, card: Pending, usual: Tried, *, still_waits: bool) -> bool:

@@ -82,6 +82,11 @@ def cards(message: Message, work: Work) -> list[Pending]:
     return [one for one in kept if one is not None and message.at - one.asked_at <= KEPT]
 
 
+def overlooked(message: Message, work: Work) -> list[Pending]:
+    """Those of them that he has not cancelled."""
+    return [one for one in cards(message, work) if one.fills == _PUSHED or one.expires_at <= one.asked_at]
+
+
 def card(message: Message, work: Work) -> Pending | None:
     return next(iter(cards(message, work)), None)
 
