@@ -12,7 +12,7 @@ from bot.language.text.secrecy import must_not_enter
 
 A_STORY, A_QUESTION = 16, 7
 """So many characters each has at least."""
-_ONCE = "一?[下声句眼]子?"
+_ONCE = "(?:一[下声句眼]|[声句眼]|下(?![周午班次回]|一[次回]|个?(?:月|礼拜|星期)|季度|半))子?"
 _ANNOUNCES_IT = phrase(
     "[，,。！!；; ](?:所以|因此)?[我俺]?(?:就是?|只是)?"
     f"(?:(?:[想先]|来)+(?:[问打]|请教)(?:问|听|{_ONCE})+|请问(?:{_ONCE})?"
