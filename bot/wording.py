@@ -14,6 +14,7 @@ from decimal import Decimal
 from bot.domain.activity import EVENT_NAMES, THERE, Activity, Attendance, Event, Leave, Presence, Reason
 from bot.domain.ledger import Service
 from bot.domain.measures.outcome import Advice, periods
+from bot.domain.book_entry import BOOK_NAMES, Book, BookEntry
 from bot.domain.people import Person
 
 _WEEKDAYS = "一二三四五六日"
@@ -302,3 +303,11 @@ def instead_of_that_day(stands: date | None, next_study: date | None) -> str:
 
 def by_the_standard(year: int) -> str:
     return f"以上按{year}年度标准，以机关党委解释为准。"
+
+
+def book_entry(entry: BookEntry) -> str:
+    """12月5日志愿服务（李娜、王芳，2小时，社区普法）"""
+    unit = "学时" if entry.book is Book.TRAINING else "小时"
+    who = "与".join(map(listed, filter(None, (entry.speakers, entry.people))))
+    told = "，".join(filter(None, (who, f"{number(entry.hours)}{unit}" if entry.hours else "", entry.topic)))
+    return f"{day(entry.on)}{BOOK_NAMES[entry.book]}{f'（{told}）' * bool(told)}"

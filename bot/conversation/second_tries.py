@@ -3,6 +3,7 @@
 from bot.conversation import (
     about_it,
     asked_politely,
+    book_entry,
     called_off,
     card_untouched,
     choice_and_more,
@@ -39,6 +40,7 @@ def second_tries(
     work: Work,
 ) -> list[SecondTry]:
     return [
+        *book_entry.second_try(message, waits, work),
         *its_free_words.second_try(message, waits, work),
         *called_off.the_record(message, work),
         *choice_and_more.second_try(message, waits, goes_on, work),

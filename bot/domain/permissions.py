@@ -53,7 +53,12 @@ def may_see_to(person: Person, member: Person, session: Activity, today: date) -
 
 def may_void(person: Person, activity: Activity, today: date) -> bool:
     """Take back a meeting that is not one's own entry of the last day: the branch's secretary and deputy."""
-    return person.branch_on(today) == activity.branch and bool(person.offices_on(today) & LEADING)
+    return may_strike_out(person, activity.branch, today)
+
+
+def may_strike_out(person: Person, branch: str, today: date) -> bool:
+    """The same of a service, a training or a talk."""
+    return person.branch_on(today) == branch and bool(person.offices_on(today) & LEADING)
 
 
 def require_logging(person: Person, activity: Activity, today: date) -> None:

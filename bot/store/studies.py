@@ -36,6 +36,12 @@ _its_members = select(memberships.c.member_id).where(
     memberships.c.branch_id == bindparam("branch"), memberships.c.current
 )
 _its_leaves = Prepared(_touching.where(_c.member_id.in_(_its_members)))
+_its_trainings = Prepared(
+    select(trainings)
+    .where(trainings.c.member_id.in_(_its_members), trainings.c.state != REVOKED)
+    .where(trainings.c.on_day >= bindparam("first"), trainings.c.on_day <= bindparam("last"))
+    .order_by(trainings.c.id)
+)
 _pending = Prepared(_touching.where(_c.state == "pending"))
 _OWN = {"study": study_entries, "leave": leaves, "talk": talks, "training": trainings}
 """What members record themselves, by the kind of an entry."""
@@ -223,6 +229,12 @@ class Studies:
         rows = self._rows(attended.where(columns.on_day.between(first, last)).order_by(columns.id))
         return [self._training(row) for row in rows]
 
+    def trainings_of_branch(self, branch: str, first: date, last: date) -> list[Training]:
+        """Of those who are its members now."""
+        values = {"branch": self._work.people.branch_id(branch), "first": first, "last": last}
+        rows, names = _its_trainings(self._work.connection, **values), trainings.c.keys()
+        return [self._training(dict(zip(names, row, strict=True))) for row in rows]
+
     # ------------------------------------------------------------------ taking back
 
     def own(self, account: str, since: datetime, most: int = 1) -> list[OwnRecord]:
@@ -295,6 +307,10 @@ class Studies:
     def revoke_talk(self, talk: Talk) -> None:
         """This one alone, whatever was told with it."""
         self._revoke("talk", talk.id)
+
+    def revoke_training(self, training: Training) -> None:
+        """Of this one person."""
+        self._revoke("training", training.id)
 
     def _revoke(self, kind: str, id_: int) -> None:
         table = _OWN[kind]

@@ -55,6 +55,7 @@ _ALONE_BEFORE = phrase(
 _STRESSED = phrase("(?:的|对象)是$")
 _ALONE_BEHIND = phrase("的?一个?人?(?:$|[就啊哈])")
 _IN_HIS_PLACE = phrase("的?[改换][成为]?$")
+_STANDS_IN, _WENT = phrase("[顶代]?[替代]"), phrase("(?:去|参加|讲)[的了]?$")
 _BESIDE = phrase("还有|加上?|也|另外|再|漏|落了|忘了|少[写记了算]|添|补上|算上|连")
 _EVERYBODY = phrase(
     "全体|全员|所有(?:党员|人|同志)|全支部|大家|个?人?全部|(?:其[他余它]|别的|剩[下余])[^，。]{0,8}[都全也]|(?:^|[，。 上诺员])全评[完了过]|都(?:评完|参加|去了|完成了)"
@@ -186,6 +187,7 @@ def _rows(said: Said, denial: Denial) -> Iterator[_Row]:
             behind = text[row.end() : found[at + 1].start() if found[at + 1 :] else len(text)]
             spoken_for = bool(found[at + 1 :]) and denial.before.search(behind) is not None  # A不是B
             gives_way = bool(found[at + 1 :]) and _IN_HIS_PLACE.fullmatch(behind) is not None
+            gives_way = gives_way or bool(at and _STANDS_IN.fullmatch(before) and _WENT.match(behind))
             out = (
                 denial.before.search(before) or gives_way or (not spoken_for and denial.behind.match(behind))
             )

@@ -192,7 +192,8 @@ def changes_in(said: Said, card: Reading) -> Changes | None:
     found = list(_parts(said.text, forms))
     rest = "，".join(text for fact, text in found if fact is None)
     told = [(fact, text) for fact in Fact for of, text in found if of is fact]
-    if card.intent is Intent.LOG_MEETING:  # numbers and names have to add up at each step
+    # numbers and names have to add up at each step; and 孙涛没去，是李婧 is one change
+    if card.intent in (Intent.LOG_MEETING, Intent.LOG_ACTIVITY):
         roll = "，".join(text for fact, text in told if fact is Fact.PEOPLE)
         told = [*(one for one in told if one[0] is not Fact.PEOPLE), (Fact.PEOPLE, roll)]
     left = {fact for fact, words in _BEARS_ON.items() if words.search(rest)}

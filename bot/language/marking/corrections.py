@@ -99,6 +99,8 @@ def _both_again(text: str) -> str:
 
 _IS_AND_IS_NOT = phrase(f"(?<!不)是{_MARK}[呀啊哈啦]{_PAUSE}?不是{_MARK}")
 """是13号呀不是20号"""
+_AND_SO_IT_IS = phrase(f"{_PAUSE}?{_OH}{_PAUSE}?是")
+"""不是祁佳啊是刘洋: each has its word."""
 _NOT_OF_IT = phrase("没有?[这那]")
 """是八支部的，我说错了，三支部没这个问题: the one that is named last was the slip."""
 
@@ -112,6 +114,8 @@ def _said_again(text: str) -> str:
         if old is None or _IS_AND_IS_NOT.search(text, max(0, old.start() - 1), found.end("new")):
             continue
         if _NOT_OF_IT.match(text, found.end("new")):
+            continue
+        if before.endswith("不是", 0, old.start()) and _AND_SO_IT_IS.match(text, old.end()):
             continue
         between = before[old.end() :]
         if found["tail"] is not None and len(between) <= WITHIN_REACH and not _OF_A_RECORD.search(text):

@@ -1,0 +1,217 @@
+"""Words that put right a service, a training or a talk on record, of whatever day [decision 252]. It is always shown first."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import partial
+
+from bot import wording
+from bot.affairs import book_entries, records
+from bot.affairs.book_entries import Standing
+from bot.chat import Reply
+from bot.conversation import waiting
+from bot.conversation.completing import INSTEAD
+from bot.conversation.handling import as_it_is_read, together
+from bot.conversation.joining import joined
+from bot.conversation.just_said import JUST
+from bot.conversation.own_record import LATEST
+from bot.conversation.router import Message
+from bot.conversation.second_try import SecondTry, Tried
+from bot.domain import permissions
+from bot.domain.book_entry import Book, BookEntry
+from bot.language.books import changes, pointing
+from bot.language.context import how_it_went
+from bot.language.intents import PEOPLE, Asked, Choice, Intent, Reading, Understanding
+from bot.language.marking.said import Said
+from bot.store.pendings import Pending
+from bot.store.work import Work
+
+BOOK_ENTRY, WAS, NOW = "book_entry", "entry_was", "entry_now"
+"""What such a reading is about, and its slots."""
+PUT_RIGHT = "已更正："
+CHOICES, LISTED = 3, 12
+_NO_NEW_ENTRY = frozenset({Intent.OTHER, Intent.AMEND, Intent.REVOKE})
+_OF_THE_BOOKS = _NO_NEW_ENTRY | {Intent.LOG_ACTIVITY, Intent.LOG_TALK}
+
+
+def second_try(message: Message, card: Pending | None, work: Work) -> list[SecondTry]:
+    if message.tap is not None:
+        return []
+    shown = _on_it(card) if card is not None else _just_put_right(message, work)
+    if shown is None and not pointing.may_be_of_the_books(message.text):
+        return []
+    said = pointing.with_its_days(message.reader.marked(message.text, message.sender, message.at))
+    if shown is not None and (more := _one_more_change(message, said, shown, card, work)):
+        return more
+    if pointing.asks_what_stands(said):
+        return _what_stands(message, said, work)
+    if not pointing.may_put_one_right(said) or _is_of_its_card(said, card):
+        return []
+    standing = book_entries.within_reach(work, message.sender, message.today)
+    meant = pointing.meant(said, [one.entry for one in standing])[:CHOICES]
+    if not meant:
+        return _none_of_them(said, standing) if _keeps_books(message) else []
+    each = [changes.as_it_shall_be(said, one) for one in meant]
+    if each[0] == meant[0] and not pointing.calls_it_wrong(said):
+        return []
+    is_fresh = _is_his_last(message, [one for one in standing if one.entry in meant], work)
+    is_needed = partial(_is_needed, says_so=pointing.puts_right(said), is_fresh=is_fresh)
+    if not (meant[0].speakers or _keeps_books(message)):
+        if each[0] == replace(meant[0], people=(*meant[0].people, message.sender.name)):
+            return [SecondTry(_has_done_nothing, partial(together, message, [_he_too(message, meant[0])], work))]
+        is_his = not is_fresh and message.sender.name in meant[0].people
+        return _to_his_secretary(message, meant[0], is_needed, work) if is_his else []
+    readings = list(map(_reading, meant, each))
+    choices = tuple(
+        Choice(wording.book_entry(one), readings=(its,)) for one, its in zip(meant, readings, strict=True)
+    )
+    found = Understanding((readings[0],), Asked("请问是哪一条？", choices) if meant[1:] else None)
+    return [SecondTry(is_needed, partial(as_it_is_read, message, found, work), _writes_nothing)]
+
+
+def _is_of_its_card(said: Said, card: Pending | None) -> bool:
+    """A service or a talk that waits for its yes is nearer than one on record, unless that is named by its day."""
+    kinds = {one["intent"] for one in card.readings} if card is not None else set()
+    return not kinds.isdisjoint((Intent.LOG_ACTIVITY, Intent.LOG_TALK)) and not pointing.has_its_own_day(said)
+
+
+def _is_his_last(message: Message, meant: Sequence[Standing], work: Work) -> bool:
+    """He has logged it within a day; to have put it right is another thing."""
+    own = {
+        fact
+        for one in records.of_his_own(work, message.sender, message.at)
+        for fact in (*one.books, *one.trainings, *(work.studies.told_with(one.talk) if one.talk else ()))
+    }
+    his = [one.entry for one in meant if not own.isdisjoint(one.facts)]
+    answers = work.inbox.answers(str(message.address), message.at - records.REVOCABLE, LATEST) if his else []
+    return any(all(not _is_its_receipt(answer.text, one) for answer, _ in answers) for one in his)
+
+
+def _is_its_receipt(shown: str, entry: BookEntry) -> bool:
+    return shown.startswith(f"{PUT_RIGHT}{wording.book_entry(entry)}")
+
+
+def _is_needed(usual: Tried, *, says_so: bool, is_fresh: bool) -> bool:
+    """What he has logged himself within a day he takes back, and puts right, in the usual way."""
+    intents = {one.intent for one in usual.waits}
+    if not says_so:
+        return (usual.is_poor and intents <= _NO_NEW_ENTRY) or Intent.AMEND in intents
+    has_its_way = usual.wrote or Intent.REVOKE in intents or any(INSTEAD in one.slots for one in usual.waits)
+    return not (is_fresh and has_its_way)
+
+
+def _writes_nothing(second: Tried) -> bool:
+    return not second.wrote
+
+
+def _reading(was: BookEntry, now: BookEntry | None) -> Reading:
+    slots = {"what": BOOK_ENTRY, WAS: was.kept()}
+    return Reading(Intent.REVOKE, slots) if now is None else Reading(Intent.AMEND, {**slots, NOW: now.kept()})
+
+
+# ---------------------------------------------------------------------- the entry before his eyes
+
+
+def _on_it(card: Pending) -> Reading | None:
+    waits = waiting.waits(card)
+    is_ours = not waits.choices and [one.slots.get("what") for one in waits.readings] == [BOOK_ENTRY]
+    return waits.readings[0] if is_ours else None
+
+
+def _just_put_right(message: Message, work: Work) -> Reading | None:
+    answers = work.inbox.answers(str(message.address), message.at - JUST, 2)
+    shown = next((one.text for one, _ in answers if one.text != _NOT_UNDONE), "")
+    standing = book_entries.within_reach(work, message.sender, message.today) if PUT_RIGHT in shown else []
+    return next((_reading(one.entry, one.entry) for one in standing if _is_its_receipt(shown, one.entry)), None)
+
+
+def _one_more_change(
+    message: Message, said: Said, shown: Reading, card: Pending | None, work: Work
+) -> list[SecondTry]:
+    was = BookEntry.of(shown.slots[WAS])
+    so_far = BookEntry.of(shown.slots[NOW]) if NOW in shown.slots else was
+    if not pointing.goes_on_with(said, was, so_far):
+        return []
+    now = changes.as_it_shall_be(said, so_far, is_in_hand=True)
+    if now is None and not changes.strikes_all_of_it(said, is_asked=card is not None and not card.shown):
+        # to a card it is a no; and of the new records of a class or a talk, 撤销 would leave nothing
+        is_new = card is None and was.book in (Book.TRAINING, Book.TALK)
+        return [SecondTry(_is_of_nothing_else, lambda: Reply(_NOT_UNDONE), _writes_nothing)] * is_new
+    if now == so_far:
+        return []
+
+    def answer() -> Reply:
+        if card is not None:
+            work.pending.drop(card.address)
+        return together(message, [_reading(was, now)], work)
+
+    def is_needed(usual: Tried) -> bool:
+        may_be_new = card is None and not usual.is_poor and not pointing.puts_right(said)
+        return _is_of_nothing_else(usual) and not may_be_new
+
+    return [SecondTry(is_needed, answer, _writes_nothing)]
+
+
+_NOT_UNDONE = "没有撤销：刚才的更正要改回去，请直接说对的内容；这一条整个不要了，请说“整条删掉”。"
+
+
+def _is_of_nothing_else(usual: Tried) -> bool:
+    is_done_beside_it = usual.wrote and bool(usual.waits)
+    return usual.is_poor or (not is_done_beside_it and {one.intent for one in usual.waits} <= _OF_THE_BOOKS)
+
+
+# ---------------------------------------------------------------------- where nothing can be changed
+
+
+def _keeps_books(message: Message) -> bool:
+    return permissions.may_keep_books(message.sender, message.sender.branch, message.today)
+
+
+def _he_too(message: Message, entry: BookEntry) -> Reading:
+    """That he has been there everybody says himself."""
+    slots = {"activity": entry.book.value, "date": entry.on.isoformat(), "topic": entry.topic}
+    return Reading(Intent.LOG_ACTIVITY, {**slots, PEOPLE: [message.sender.name]})
+
+
+def _to_his_secretary(
+    message: Message, entry: BookEntry, is_needed: Callable[[Tried], bool], work: Work
+) -> list[SecondTry]:
+    """A member's word of an entry that has his name is passed on, once he has seen it."""
+    secretary = message.roster.secretary(message.sender.branch, message.today)
+    if secretary is None:
+        return []
+    words = f"请核对{wording.book_entry(entry)}的登记：{message.text}"
+    passed_on = Reading(Intent.NOTIFY, {"words": words, "to": "passed_on", "names": [secretary.name]})
+
+    def answer() -> Reply:
+        card = together(replace(message, text=""), [passed_on], work)
+        return joined([Reply("早先的登记由支部更正，我可以替您告诉书记。"), card])
+
+    return [SecondTry(is_needed, answer)]
+
+
+def _none_of_them(said: Said, standing: Sequence[Standing]) -> list[SecondTry]:
+    """He is shown what there is of that kind."""
+    books = pointing.kinds_named(said.words)
+    there = [wording.book_entry(one.entry) for one in standing if one.entry.book in books][:CHOICES]
+    if not there or not (pointing.calls_it_wrong(said) or pointing.strikes_out(said)):
+        return []
+    lines = ("什么也没有改：没有找到您说的那一条。最近登记的是：", *there, "是其中一条的话，请连日期再说一遍。")
+    return [SecondTry(_has_done_nothing, lambda: Reply("\n".join(lines)), _writes_nothing)]
+
+
+def _has_done_nothing(usual: Tried) -> bool:
+    return usual.is_poor or not (usual.wrote or usual.waits)
+
+
+def _what_stands(message: Message, said: Said, work: Work) -> list[SecondTry]:
+    def is_needed(usual: Tried) -> bool:
+        is_taken_for_a_report = any(one.intent in _OF_THE_BOOKS for one in usual.waits)
+        return not usual.wrote and (how_it_went.has_no_answer(usual.reply.text) or is_taken_for_a_report)
+
+    def answer() -> Reply:
+        standing = book_entries.within_reach(work, message.sender, message.today)
+        found = [wording.book_entry(one) for one in pointing.asked_for(said, [one.entry for one in standing])]
+        more = [f"一共{len(found)}条，这是最近的{LISTED}条。"] * (len(found) > LISTED)
+        return Reply("\n".join(["登记的是：", *found[:LISTED], *more]) if found else "", aside=wording.IN_PRIVATE)
+
+    return [SecondTry(is_needed, answer, lambda second: bool(second.reply.text))]
