@@ -24,7 +24,9 @@ from bot.store import Work
 
 SECRETARY, LATER = "张华", timedelta(days=4)
 ENTRIES = {
-    "A": BookEntry(Book.VOLUNTEERING, date(2026, 12, 5), ("李娜", "王芳", "陈立", "孙涛"), Decimal(2), "社区普法宣传"),
+    "A": BookEntry(
+        Book.VOLUNTEERING, date(2026, 12, 5), ("李娜", "王芳", "陈立", "孙涛"), Decimal(2), "社区普法宣传"
+    ),
     "B": BookEntry(Book.TRAINING, date(2026, 12, 8), ("孙涛", "张明"), Decimal(8), "省高院执行业务培训"),
     "C": BookEntry(Book.TALK, date(2026, 12, 9), ("高翔",), speakers=("张华",)),
     "D": BookEntry(Book.TALK, date(2026, 12, 10), ("祁佳",), speakers=("李娜",)),
@@ -54,7 +56,9 @@ def _enter(work: Work) -> None:
                 account = roster.named(name)[0].account
                 work.studies.add_training(Training(account, one.on, one.topic, one.hours or Decimal()))
         else:
-            work.ledger.save([Service(branch, one.on, ServiceKind(one.book), one.people, one.hours, one.topic)])
+            work.ledger.save(
+                [Service(branch, one.on, ServiceKind(one.book), one.people, one.hours, one.topic)]
+            )
     work.at = now
 
 

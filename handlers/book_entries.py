@@ -34,7 +34,9 @@ def put_right(message: Message, work: Work) -> Reply | Proposal | Question:
             f"整条不要的话，请说“{_how_to_strike_out(was.entry)}”。"
         )
     if now == was.entry:
-        return Question(f"现在记的是{wording.book_entry(now)}。请问哪里不对？直接说对的就行，整条不要请说“删掉”。")
+        return Question(
+            f"现在记的是{wording.book_entry(now)}。请问哪里不对？直接说对的就行，整条不要请说“删掉”。"
+        )
     if other := book_entries.in_its_way(standing, was, now):
         return Reply(
             f"没有改：已经有一条{wording.book_entry(other)}。是登重了的话，请书记说“{_how_to_strike_out(was.entry)}”。"
@@ -46,7 +48,9 @@ def put_right(message: Message, work: Work) -> Reply | Proposal | Question:
     if message.confirmed:
         return Reply(f"{PUT_RIGHT}{wording.book_entry(now)}。", done="已更正")
     gone = [one for one in was.entry.people if one not in now.people and one != message.sender.name]
-    note = f"改后是{wording.book_entry(now)}。" + f"会告知{wording.listed(gone)}。" * bool(gone and not now.speakers)
+    note = f"改后是{wording.book_entry(now)}。" + f"会告知{wording.listed(gone)}。" * bool(
+        gone and not now.speakers
+    )
     return Proposal(f"更正{_title(was.entry)}", _changes(was.entry, now), message.slots, note)
 
 

@@ -1,6 +1,7 @@
 """整改查询: which problems a branch has, how each of them stands, and what was done about it."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 
@@ -15,6 +16,9 @@ from bot.domain import permissions
 from bot.domain.case import Action, Case, Stage
 from bot.domain.inspection import Inspection
 from bot.domain.people import Role
+from bot.domain.refused_work import NoSuchItem
+from bot.domain.such_problems import SUCH_NAMES, Such
+from bot.language.context.by_their_state import BUT, ISSUED_BY, SOME_PROBLEMS, SUCH
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
@@ -35,10 +39,17 @@ SHOWN_STEPS, IN_DETAIL, TOLD_IN_FULL = 8, 2, 4
     in_group=which_problem.IN_PRIVATE,
 )
 def query_items(message: Message, work: Work) -> Reply | Question:
+    if message.slots.get("what") == SOME_PROBLEMS:
+        state = str(message.slots.get(SUCH, [Such.OPEN])[0])
+        message = replace(message, slots={**message.slots, "state": state})
+        return _everywhere(message, work, state, message.slots.get(OF_BRANCHES, ()))
     if number := which_problem.coded(message, work):
         message = replace(message, slots={"item": {"number": number}})
     if "item" in message.slots or message.particulars.only_points:
         meant = which_problem.meant(message, work, lambda _case: True, "这个问题")
+        if isinstance(meant, Question):
+            with suppress(NoSuchItem):  # 十二支部那个问题 is none that was closed long ago
+                meant = which_problem.meant(message, work, lambda case: case.open, "")
         if isinstance(meant, Question):
             return meant
         which_problem.speak_of(message, work, meant.case)
@@ -121,6 +132,12 @@ def _everywhere(message: Message, work: Work, state: str, named: Sequence[str] =
     whose = wording.listed(named) or "各支部"
     cases = [case for branch in named for case in problems.of_branch(work, message.sender, branch)]
     cases = cases if named else problems.of_all(work, message.sender)
+    cases = [case for case in cases if case.item.branch not in message.slots.get(BUT, ())]
+    if found_by := message.roster.person(message.slots.get(ISSUED_BY, "")):
+        cases = [case for case in cases if case.inspector == found_by.account]
+        whose = f"{'您' if found_by.account == message.sender.account else wording.comrade(found_by)}下达的{wording.listed(named)}"
+        if not cases:
+            return Reply(f"没有{whose}检查问题。导入的旧问题没有记是谁下达的。")
     latest = work.inspections.lately(message.today)[-1:] if message.says(ProblemCue.THIS_INSPECTION) else []
     cases = [case for case in cases if not latest or _is_of(case, latest[0])]
     chosen = _in_state(message, cases, state)
@@ -147,7 +164,8 @@ def _everywhere(message: Message, work: Work, state: str, named: Sequence[str] =
 
 
 def _such(message: Message, state: str) -> str:
-    return "这样" if {"severity", "due", FOUND} & set(message.slots) else _STATES[state]
+    is_narrower = {"severity", "due", FOUND} & set(message.slots)
+    return "这样" if is_narrower else "或".join(SUCH_NAMES[one] for one in _states(message, state))
 
 
 def _is_of(case: Case, inspection: Inspection) -> bool:
@@ -155,16 +173,7 @@ def _is_of(case: Case, inspection: Inspection) -> bool:
 
 
 def _in_state(message: Message, cases: Sequence[Case], state: str) -> list[Case]:
-    of_state: dict[str, Callable[[Case], bool]] = {
-        "open": lambda case: case.open,
-        "in_hand": lambda case: case.being_worked_on,
-        "overdue": lambda case: _days_over(message, case) > 0,
-        "submitted": lambda case: case.stage is Stage.SUBMITTED,
-        "extension": lambda case: case.request is not None,
-        "objection": lambda case: case.objection is not None,
-        "closed": lambda case: case.stage is Stage.CLOSED,
-    }
-    fits, due = of_state.get(state, _any), period_of(message, "due")
+    such, due = _states(message, state), period_of(message, "due")
     found = period_of(message, FOUND)
     cases = [
         case
@@ -173,11 +182,14 @@ def _in_state(message: Message, cases: Sequence[Case], state: str) -> list[Case]
         if found is None or found[0] <= case.item.found_on <= found[1]
         if due is None or (case.being_worked_on and due[0] <= problems.due(message.house, case) <= due[1])
     ]
-    return sorted((case for case in cases if fits(case)), key=lambda case: (case.item.found_on, case.item.id))
+    fitting = (
+        case for case in cases if any(one.holds(case, days_over=_days_over(message, case)) for one in such)
+    )
+    return sorted(fitting, key=lambda case: (case.item.found_on, case.item.id))
 
 
-def _any(_case: Case) -> bool:
-    return True
+def _states(message: Message, state: str) -> list[Such]:
+    return [Such(one) for one in message.slots.get(SUCH, [state])]
 
 
 def _days_over(message: Message, case: Case) -> int:
@@ -185,17 +197,6 @@ def _days_over(message: Message, case: Case) -> int:
 
 
 # ---------------------------------------------------------------------- the sentences
-
-_STATES = {
-    "open": "未销号",
-    "in_hand": "还没提交",
-    "overdue": "逾期",
-    "submitted": "待验收",
-    "extension": "延期待批",
-    "objection": "异议待复核",
-    "closed": "已销号",
-    "all": "",
-}
 
 STAGE_NAMES = {
     Stage.ISSUED: "待签收",
@@ -214,6 +215,8 @@ def _summary(message: Message, whose: str, cases: Sequence[Case]) -> str:
     closed = sum(case.stage is Stage.CLOSED for case in cases)
     late = f"（逾期{over}项）" if over else ""
     done = f"，已销号{closed}项" if closed else ""
+    if ISSUED_BY in message.slots:
+        return f"{whose}问题共{len(cases)}项：未销号{len(still)}项{late}{done}。"
     return f"{whose}整改：未销号{len(still)}项{late}{done}。"
 
 
@@ -232,7 +235,7 @@ def _called(cases: Sequence[Case]) -> list[str]:
 
 def _line(message: Message, case: Case, number: str) -> str:
     item = case.item
-    more = f"{_asked_for(case)}{_whose(message, case)}{_last_word(message, case)}"
+    more = f"{_sent_back(message, case)}{_asked_for(case)}{_whose(message, case)}{_last_word(message, case)}"
     return f"{number} {item.problem}（{problems.severity(item)}），{_standing(message, case)}{more}"
 
 
@@ -260,6 +263,14 @@ def _whose(message: Message, case: Case) -> str:
         return ""
     person = message.roster.person(case.responsible)
     return f"，责任人{person.name}" if person is not None else "，还没有定责任人"
+
+
+def _sent_back(message: Message, case: Case) -> str:
+    step = next((one for one in reversed(case.upheld) if one.action is Action.RETURN), None)
+    if step is None or Such.RETURNED not in message.slots.get(SUCH, ()):
+        return ""
+    again = "，还没有重新提交" * case.being_worked_on
+    return f"。{wording.day(step.at.date())}退回{f'（{step.note}）' * bool(step.note)}{again}"
 
 
 def _asked_for(case: Case) -> str:

@@ -57,7 +57,9 @@ def second_try(message: Message, card: Pending | None, work: Work) -> list[Secon
     is_needed = partial(_is_needed, says_so=pointing.puts_right(said), is_fresh=is_fresh)
     if not (meant[0].speakers or _keeps_books(message)):
         if each[0] == replace(meant[0], people=(*meant[0].people, message.sender.name)):
-            return [SecondTry(_has_done_nothing, partial(together, message, [_he_too(message, meant[0])], work))]
+            return [
+                SecondTry(_has_done_nothing, partial(together, message, [_he_too(message, meant[0])], work))
+            ]
         is_his = not is_fresh and message.sender.name in meant[0].people
         return _to_his_secretary(message, meant[0], is_needed, work) if is_his else []
     readings = list(map(_reading, meant, each))
@@ -121,7 +123,9 @@ def _just_put_right(message: Message, work: Work) -> Reading | None:
     answers = work.inbox.answers(str(message.address), message.at - JUST, 2)
     shown = next((one.text for one, _ in answers if one.text != _NOT_UNDONE), "")
     standing = book_entries.within_reach(work, message.sender, message.today) if PUT_RIGHT in shown else []
-    return next((_reading(one.entry, one.entry) for one in standing if _is_its_receipt(shown, one.entry)), None)
+    return next(
+        (_reading(one.entry, one.entry) for one in standing if _is_its_receipt(shown, one.entry)), None
+    )
 
 
 def _one_more_change(
@@ -195,7 +199,11 @@ def _none_of_them(said: Said, standing: Sequence[Standing]) -> list[SecondTry]:
     there = [wording.book_entry(one.entry) for one in standing if one.entry.book in books][:CHOICES]
     if not there or not (pointing.calls_it_wrong(said) or pointing.strikes_out(said)):
         return []
-    lines = ("什么也没有改：没有找到您说的那一条。最近登记的是：", *there, "是其中一条的话，请连日期再说一遍。")
+    lines = (
+        "什么也没有改：没有找到您说的那一条。最近登记的是：",
+        *there,
+        "是其中一条的话，请连日期再说一遍。",
+    )
     return [SecondTry(_has_done_nothing, lambda: Reply("\n".join(lines)), _writes_nothing)]
 
 
@@ -212,6 +220,8 @@ def _what_stands(message: Message, said: Said, work: Work) -> list[SecondTry]:
         standing = book_entries.within_reach(work, message.sender, message.today)
         found = [wording.book_entry(one) for one in pointing.asked_for(said, [one.entry for one in standing])]
         more = [f"一共{len(found)}条，这是最近的{LISTED}条。"] * (len(found) > LISTED)
-        return Reply("\n".join(["登记的是：", *found[:LISTED], *more]) if found else "", aside=wording.IN_PRIVATE)
+        return Reply(
+            "\n".join(["登记的是：", *found[:LISTED], *more]) if found else "", aside=wording.IN_PRIVATE
+        )
 
     return [SecondTry(is_needed, answer, lambda second: bool(second.reply.text))]

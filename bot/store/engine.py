@@ -10,6 +10,8 @@ from bot.store.trouble import NoFile
 
 CONNECT_S = "5"
 """So long a server that does not answer is waited for: else it would be minutes."""
+STATEMENTS = 512
+"""So many stay parsed on a connection to SQLite. Its own 128 are fewer than a day's messages use."""
 BUSY_MS = 10_000
 """So long SQLite waits for another process that writes."""
 
@@ -40,7 +42,7 @@ def _sqlite_engine(url: str, *, read_only: bool) -> Engine:
             path.touch(mode=0o600)
     except OSError as error:
         raise NoFile(str(path), error.strerror or "") from error
-    engine = create_engine(url, connect_args={"check_same_thread": False})
+    engine = create_engine(url, connect_args={"check_same_thread": False, "cached_statements": STATEMENTS})
 
     @event.listens_for(engine, "connect")
     def configure(connection: Any, _record: Any) -> None:

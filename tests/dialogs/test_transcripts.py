@@ -1,5 +1,6 @@
 """The transcripts beside this file, spoken to the real program on a real store, through the doors of the platforms."""
 
+import shutil
 from dataclasses import replace
 from datetime import date, datetime
 from pathlib import Path
@@ -262,7 +263,17 @@ def doors_of(path: Path) -> list[str]:
     return others[turn : turn + 1] or [first]
 
 
-@pytest.mark.parametrize("url", ["sqlite"], indirect=True)
+@pytest.fixture(scope="session")
+def with_the_roster(newest_file: Path, tmp_path_factory: pytest.TempPathFactory) -> dict[str, Path]:
+    """A data base for each platform, to be copied: to save the roster takes a tenth of a conversation's time."""
+    files = {one: tmp_path_factory.mktemp(one) / "test.db" for one in set(DOORS.values())}
+    for platform, file in files.items():
+        stage = Stage(f"sqlite:///{shutil.copy(newest_file, file)}", platform)
+        stage.fill()
+        stage.store.close()
+    return files
+
+
 @pytest.mark.parametrize(
     ("path", "door"),
     [
@@ -271,12 +282,18 @@ def doors_of(path: Path) -> list[str]:
         for door in doors_of(path)
     ],
 )
-async def test_the_conversation_goes_as_written(path: Path, door: str, url: str) -> None:
+async def test_the_conversation_goes_as_written(
+    path: Path, door: str, with_the_roster: dict[str, Path], tmp_path: Path
+) -> None:
+    file = shutil.copy(with_the_roster[DOORS[door]], tmp_path / "test.db")
+    await _played(path, door, Stage(f"sqlite:///{file}", DOORS[door]))
+
+
+async def _played(path: Path, door: str, stage: Stage) -> None:
     script = blocks(path.read_text(encoding="utf-8"))  # noqa: ASYNC240 - a test reads its own file
-    stage = Stage(url, DOORS[door])
     try:
         async with wired(door, stage) as stage.wire:
-            stage.fill()
+            stage.wire.admit(stage.roster)
             await play(stage, script)
             await stage.wire.end()
     finally:
@@ -287,7 +304,9 @@ async def test_the_conversation_goes_as_written(path: Path, door: str, url: str)
 @pytest.mark.parametrize("number", [515, 521, 522, 528, 550])
 async def test_earlier_versions_stand_again_on_postgresql_too(number: int, url: str) -> None:
     (path,) = HERE.glob(f"{number}-*.txt")
-    await test_the_conversation_goes_as_written(path, "wecom", url)
+    stage = Stage(url)
+    stage.fill()
+    await _played(path, "wecom", stage)
 
 
 def test_every_platform_carries_the_conversations() -> None:

@@ -14,7 +14,9 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _HOUR, MOST_HOURS, LONGEST_TOPIC = 60, 200, 40
-_IS_OLD = "(?:不是|不在|没有|哪有|别记|[咋怎]么?[是才]|[记写登填录打报算][成的了为]是?|原[来登记]*是?|不到)了?"
+_IS_OLD = (
+    "(?:不是|不在|没有|哪有|别记|[咋怎]么?[是才]|[记写登填录打报算][成的了为]是?|原[来登记]*是?|不到)了?"
+)
 _IS_NEW = "(?:是|为|改[成到]?|[换挪调][成到]|按|[算记]作?|才|只有?)在?了?"
 _A_DAY = phrase(
     f"(?:(?P<old>{_IS_OLD})|(?P<new>{_IS_NEW}))?(?P<day>{DAY})(?P<done>{PART}?(?:才|[去谈搞讲办做上]的|举[办行]的|开展的))?"
@@ -79,8 +81,12 @@ def _near(said: Said, value: Day, on: date) -> date | None:
     if value.weekday is not None and value.week is None:
         day = on + timedelta(days=value.weekday - on.isoweekday())
     elif value.day is not None and value.month is None and value.month_shift is None:
-        each = (replace(value, near=None).on(on, tense, said.calendar) for tense in (Tense.PAST, Tense.FUTURE))
-        day = min((one for one in each if one and one <= said.today), key=lambda one: abs(one - on), default=day)
+        each = (
+            replace(value, near=None).on(on, tense, said.calendar) for tense in (Tense.PAST, Tense.FUTURE)
+        )
+        day = min(
+            (one for one in each if one and one <= said.today), key=lambda one: abs(one - on), default=day
+        )
     return day
 
 

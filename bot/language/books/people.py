@@ -21,12 +21,16 @@ _HIMSELF_TOO = phrase(
     f"|我(?:自己)?的?名字|我[讲去]的|[代替]我|[：、]我|我[、]"
 )
 _GIVES_WAY = (
-    phrase(f"(?P<old>{_ROW})[^，。{NAME[1:-1]}]{{0,4}}?[，]?(?:应该?[是为]|[改换][成为]|更正为|其实是|实际是)(?={_ONE})"),
+    phrase(
+        f"(?P<old>{_ROW})[^，。{NAME[1:-1]}]{{0,4}}?[，]?(?:应该?[是为]|[改换][成为]|更正为|其实是|实际是)(?={_ONE})"
+    ),
     phrase(f"(?:[记写登填录打报][成的]是?了?|不是|不该有|[代替](?:替)?)(?P<old>{_ROW})"),
     phrase(f"[记算登][到在](?P<old>{_ROW})(?:头上|名下)"),
     phrase(f"[咋怎]么?会?(?:[写记]了|成了?|有|是)(?P<old>{_ROW})"),
     phrase(f"(?P<old>{_ROW})[^，。{NAME[1:-1]}]{{0,6}}?(?:[写记登填打弄搞]错|是错的|是多)"),
-    phrase(f"把(?P<old>{_ROW})(?:的?名字)?[从在]?[^，。{NAME[1:-1]}]{{0,5}}(?:[去拿划删撤减剔][掉了除下]|移除|换)"),
+    phrase(
+        f"把(?P<old>{_ROW})(?:的?名字)?[从在]?[^，。{NAME[1:-1]}]{{0,5}}(?:[去拿划删撤减剔][掉了除下]|移除|换)"
+    ),
 )
 _STAYS = phrase(f"(?P<row>{_ROW})(?:没错|不[用]?[变动]|是对的|没问题|还在|保留|留着)")
 _THE_WHOLE_LIST = phrase(
@@ -50,7 +54,9 @@ def those_on_it(said: Said, entry: BookEntry, *, is_in_hand: bool = False) -> tu
     named = [one for one in dict.fromkeys([*_names(said, said.text)]) if one in meant]
     left_out = (set(told.left_out) & meant) - stay
     new = [one for one in named if one not in entry.people and one not in left_out]
-    gives_way = {name for one in _GIVES_WAY for it in one.finditer(said.text) for name in _names(said, it["old"])}
+    gives_way = {
+        name for one in _GIVES_WAY for it in one.finditer(said.text) for name in _names(said, it["old"])
+    }
     left_out |= (gives_way & meant) - stay if new or "把" in said.words else set()
     new = [one for one in new if one not in gives_way]
     is_of_one = entry.book in (Book.TALK, Book.MICRO_LECTURE) and len(entry.people) == 1
@@ -60,7 +66,9 @@ def those_on_it(said: Said, entry: BookEntry, *, is_in_hand: bool = False) -> tu
     whole = _THE_WHOLE_LIST.search(said.text)
     if whole or told.alone or is_a_bare_list:
         listed = _names(said, said.text[whole.end() :]) if whole else told.named
-        if listed := [one for one in dict.fromkeys(listed) if one not in left_out and one in meant | {speaker}]:
+        if listed := [
+            one for one in dict.fromkeys(listed) if one not in left_out and one in meant | {speaker}
+        ]:
             return tuple(listed)
     return (*(one for one in entry.people if one not in left_out), *new)
 

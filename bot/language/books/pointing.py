@@ -50,7 +50,9 @@ _NO_NEW_DAY = phrase(f"(?:(?<=不是)|(?<=[记写登填录]成)|(?<![是改成�
 _IS_SO_LONG = phrase(f"{DAY}[的那].*(?:是|才|就|只[有上干做]了?){LENGTH}")
 _IN_FIGURES = phrase(r"(1[0-2]|[1-9])\.([0-3]?\d)")
 _A_BARE_NUMBER = phrase(f"(?<!时长)(?<!时长改[成为]){NUMBER}(?![分个小学])")
-_HOLLOW = frozenset({"活动", "服务", "志愿", "培训", "学习", "支部", "党员", "社区", "开展", "参加", "共建", "工作", "法院"})
+_HOLLOW = frozenset(
+    {"活动", "服务", "志愿", "培训", "学习", "支部", "党员", "社区", "开展", "参加", "共建", "工作", "法院"}
+)
 
 
 def may_be_of_the_books(text: str) -> bool:
@@ -94,7 +96,11 @@ def _only_asks(said: Said) -> bool:
 def _begins_with_a_meeting(said: Said) -> bool:
     for found in re.finditer(EVENT, said.text):
         before, itself = said.marks.plain(said.text[: found.start()]), said.marks.plain(found[0])
-        if said.marks.value(found[0]).event is not None and itself != "学习" and not kinds_named(before + itself):
+        if (
+            said.marks.value(found[0]).event is not None
+            and itself != "学习"
+            and not kinds_named(before + itself)
+        ):
             return True
     return False
 
@@ -108,7 +114,9 @@ def asks_what_stands(said: Said) -> bool:
 def asked_for(said: Said, entries: Sequence[BookEntry]) -> list[BookEntry]:
     """Of that kind, time and people; of this year where no time is named."""
     kinds, times = kinds_named(said.words), re.findall(f"{DAY}|{PERIOD}", said.text)
-    whose = {one.name for one in said.known()} | ({said.speaker.name} if re.search("我(?!们)", said.words) else set())
+    whose = {one.name for one in said.known()} | (
+        {said.speaker.name} if re.search("我(?!们)", said.words) else set()
+    )
     return [
         one
         for one in entries
@@ -133,12 +141,20 @@ def has_its_own_day(said: Said) -> bool:
 
 def goes_on_with(said: Said, was: BookEntry, so_far: BookEntry) -> bool:
     """With the entry that is before his eyes: nothing else is named."""
-    is_another = kinds_named(said.words) - {was.book} or said.event() is not None and not kinds_named(said.words)
+    is_another = (
+        kinds_named(said.words) - {was.book} or said.event() is not None and not kinds_named(said.words)
+    )
     of_another_day = any(
-        re.match("[的那]", one["behind"]) and not any(_covers(said, one["time"], it.on) for it in (was, so_far))
+        re.match("[的那]", one["behind"])
+        and not any(_covers(said, one["time"], it.on) for it in (was, so_far))
         for one in _POINTS_AT.finditer(said.text)
     )
-    is_aside = _only_asks(said) or _ANOTHER_MATTER.search(said.words) or said.has(_OF_A_LEAVE) or said.has(_A_VERDICT)
+    is_aside = (
+        _only_asks(said)
+        or _ANOTHER_MATTER.search(said.words)
+        or said.has(_OF_A_LEAVE)
+        or said.has(_A_VERDICT)
+    )
     is_new = bool(kinds_named(said.words)) and not _SAYS_SO.search(said.words)
     return len(said.words) <= LONGEST and not (is_another or of_another_day or is_aside or is_new)
 
@@ -172,10 +188,17 @@ def _fit(said: Said, entry: BookEntry, kinds: set[Book]) -> int | None:
     if entry.speakers and named and named.isdisjoint((*entry.people, *entry.speakers)) and not on_its_day:
         return None if re.search("不是|[记写登]成|删|撤", said.words) else 0
     is_his = said.speaker.name in entry.speakers
-    if entry.speakers and not is_his and named.isdisjoint((*entry.speakers, *entry.people)) and not on_its_day:
+    if (
+        entry.speakers
+        and not is_his
+        and named.isdisjoint((*entry.speakers, *entry.people))
+        and not on_its_day
+    ):
         return None
     in_its_time = any(_covers(said, one, entry.on) for one in pointers)
-    people = len(named & {*entry.people, *entry.speakers}) if entry.speakers else bool(named & set(entry.people))
+    people = (
+        len(named & {*entry.people, *entry.speakers}) if entry.speakers else bool(named & set(entry.people))
+    )
     return 6 * on_its_day + 2 * in_its_time + 3 * topic + 2 * people + (is_his and "我" in said.words)
 
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from bot.language.context.replies import numbers_in, without_examples
 from bot.language.exactly.word_to_one import WordToOne
 from bot.language.intents import Intent, Reading
+from bot.language.marking.branches import ALL
 from bot.language.marking.marks import DAY, EVENT
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -72,6 +73,8 @@ def what_it_is_about(
 ) -> About | None:
     """None where his words name a matter, or have turned to something else. `is_last`: nothing was said since the answer."""
     name, kind = next(_matters(question, asked, answer), ("", _MEETING))
+    if word.whom and question.slots.get("branch", ALL) not in (ALL, word.whom.branch) and not word.whom.roles:
+        return None  # what was asked of one branch is nothing to the secretary of another
     return _if_it_goes_on(word, name, kind, is_last=is_last) if name else None
 
 

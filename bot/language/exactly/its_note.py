@@ -42,6 +42,13 @@ _OF_THE_REQUEST = phrase(
     "|[我们都也就的啊吧除提个想把：， 、]"
 )
 _CALLS_IT_THE_REASON = phrase("(?:理由|原因)就?[是写为](?!一样|什么)[：]?(?P<words>.{3,})")
+_BEHIND_ITS_NUMBER = phrase(
+    f"{ITEM}(?:问题)?(?:那[条个项])?的?(?P<told>[^，。；！？ ]{{4,}})[， ](?P<behind>.+)"
+)
+_TELLS_HOW_IT_IS = phrase("[没不未还在了缺差]|正|出差|借调|休假")
+_IS_THE_REQUEST = phrase(
+    "延|异议|申[请诉]|宽限|缓|同意|不[批行服认予给]|驳|来不及|[不没]了$|不完|[那这][条个项]$|问题$"
+)
 _REST_OF_A_WORD = phrase("^录(?:那[个条]|：)?")
 
 
@@ -54,7 +61,22 @@ def as_a_reason(said: Said, note: str) -> str:
     named = [said.marks.plain(one) for one in re.findall(f"{NAME}|{BRANCH}|{ITEM}|{DAY}", said.text)]
     which = re.compile("|".join(map(re.escape, sorted(named, key=len, reverse=True))))
     clauses = note.split("，")
-    return "，".join(one for one in clauses if _OF_THE_REQUEST.sub("", which.sub("", one)))
+    kept = "，".join(one for one in clauses if _OF_THE_REQUEST.sub("", which.sub("", one)))
+    return kept and _with_its_beginning(said, kept)
+
+
+def _with_its_beginning(said: Said, reason: str) -> str:
+    """3号有两人在外地，下周才回来: the reason begins right behind the number."""
+    found = _BEHIND_ITS_NUMBER.search(as_items(said.aside()).text)
+    if found is None:
+        return reason
+    told, behind = said.marks.plain(found["told"]), said.marks.plain(found["behind"])
+    is_lost = behind.startswith(reason[:A_FEW]) and told not in reason
+    return (
+        f"{told}，{reason}"
+        if is_lost and _TELLS_HOW_IT_IS.search(told) and not _IS_THE_REQUEST.search(told)
+        else reason
+    )
 
 
 def _from_its_clause(words: str, note: str) -> str:

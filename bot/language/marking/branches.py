@@ -35,6 +35,11 @@ _IN_A_ROW = phrase(
     "|(?<![0-9.月])[0-9]{1,2}(?=(?:、[0-9]{1,2}){1,8}支部和[0-9])"
 )
 """第十三、第十九党支部: the word is said once for all."""
+_SO_MANY_BRANCHES = phrase(
+    f"(?<![周期拜{CHINESE}])(?P<row>[{CHINESE}]{{1,3}}?(?:[、和跟]第?[{CHINESE}]{{1,3}}?){{1,5}})"
+    "，?(?:(?:[这那]?两[个家]|[这那]?俩|[这那][三四五六几][个家])党?支部|[这那]?两家)"
+)
+"""十三、十九两个支部"""
 _FROM_TO = phrase(
     rf"(?<![周期拜{CHINESE}\d])第?([{CHINESE}]{{1,3}}|\d{{1,2}})(?:党?支部)?[到至]第?([{CHINESE}]{{1,3}}|\d{{1,2}})党?支部"
 )
@@ -90,6 +95,7 @@ class BranchNames:
     def mark(self, text: str, marks: Marks) -> str:
         """Replace what names a branch; the value is its full name, ALL or OWN."""
         text = self._its_secretary.sub(r"\1\2支部书记", text) if "书记" in text else text
+        text = _SO_MANY_BRANCHES.sub(r"\g<row>支部", text) if "两" in text or "支部" in text else text
         if "支部" in text or "全院" in text:
             text = _OWN.sub(lambda found: marks.put(MarkKind.BRANCH, OWN, found[0]), text)
             text = _EVERY.sub(lambda found: self._all_of_them(found, marks), text)
