@@ -18,7 +18,7 @@ from bot.language.context.swapping import swapped
 from bot.language.context.talk_of_others import as_it_was_held
 from bot.language.context.verdicts import reason, term_instead
 from bot.language.context.wavering import is_denied, only_makes_sure
-from bot.language.exactly.its_note import as_a_reason, as_it_is_kept
+from bot.language.exactly.its_note import as_a_reason, as_a_remark, as_it_is_kept, as_measures, ground_of_an_objection
 from bot.language.exactly.its_topic import what_it_names, what_it_was_for, with_what_was_done
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import SAID, SHOWN_FIRST, Intent
@@ -36,6 +36,8 @@ _FREE_WORDS: Mapping[Intent, tuple[str, Callable[[Said, str], str]]] = {
     Intent.LOG_STUDY: ("topic", what_it_names),
     **dict.fromkeys((Intent.SUBMIT_ITEM, Intent.RETURN_ITEM), ("note", as_it_is_kept)),
     **dict.fromkeys((Intent.EXTEND_ITEM, Intent.OBJECT_ITEM, Intent.REFUSE), ("note", as_a_reason)),
+    Intent.PLAN_ITEM: ("note", as_measures),
+    Intent.GRADE: ("note", as_a_remark),
 }
 _THE_OTHER_WAY = {Intent.APPROVE: Intent.REFUSE, Intent.VERIFY_ITEM: Intent.RETURN_ITEM}
 
@@ -69,6 +71,9 @@ def as_it_is_meant(message: Message) -> Message:
         return replace(message, intent=Intent.QUERY_ITEMS, slots={"item": message.slots["item"]})
     if message.confirmed or message.tap is not None:
         return message
+    if message.intent is Intent.SUBMIT_ITEM and (why := ground_of_an_objection(message.slots.get("note", ""))):
+        objects = reading(Intent.OBJECT_ITEM, item=message.slots.get("item"), note=why, **{SHOWN_FIRST: True})
+        return replace(message, intent=objects.intent, slots=objects.slots)
     message = message if message.answers else _with_its_own_words(message)
     if message.intent is Intent.LOG_ACTIVITY and "topic" in message.slots:
         topic = what_it_was_for(

@@ -4,7 +4,7 @@ from functools import partial
 
 from bot.conversation import waiting
 from bot.conversation.hearing import Heard, Listener
-from bot.language.cards import no_by_name, outright_yes
+from bot.language.cards import echo, no_by_name, outright_yes
 from bot.language.cards.go_ahead import MAY_BE_AN_ORDER, go_ahead
 from bot.language.cards.shown import Shown
 from bot.language.context.how_it_went import rows_of_a_card, takes_the_place_of_another
@@ -23,7 +23,7 @@ def in_a_word(heard: Heard, listener: Listener, work: Work) -> str:
     incoming, by = heard.incoming, heard.speaker
     is_typed = not (incoming.tap or incoming.quoted or incoming.attachment or incoming.address.chat)
     may_be_one = MAY_BE_AN_ORDER.search(heard.text) or outright_yes.MAY_BE_ONE.search(heard.text)
-    may_be_one = may_be_one or no_by_name.MAY_BE_ONE.search(heard.text)
+    may_be_one = may_be_one or no_by_name.MAY_BE_ONE.search(heard.text) or echo.MAY_BE_ONE.match(heard.text)
     if by is None or not is_typed or heard.text in (YES, NO) or not may_be_one:
         return ""
     card = work.pending.get(str(incoming.address))
@@ -38,6 +38,8 @@ def in_a_word(heard: Heard, listener: Listener, work: Work) -> str:
     is_before_him = shown.is_in_sight and incoming.at - card.asked_at <= waiting.JUST
     if shown.is_in_sight and no_by_name.is_one(said.words, shown):
         return NO
+    if incoming.at - card.asked_at <= waiting.JUST and echo.is_one(said.words, shown, names=bool(said.known())):
+        return YES
     if is_before_him and (
         outright_yes.gives_up_the_one_before(said, shown)
         or outright_yes.is_one(said, waiting.waits(card), by_itself)

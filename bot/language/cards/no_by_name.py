@@ -11,7 +11,11 @@ _WAYS = tuple(
     phrase(f"{_PLEASE}{one}{_END}")
     for one in (f"(?:{_AWAY}|不[要用]办理){_THIS}", f"[将把]?{_THIS}(?:予以)?(?:{_AWAY}|不予办理)")
 )
-MAY_BE_ONE = phrase("取消|撤[销回]|作废|办理")
+MAY_BE_ONE = phrase("取消|撤[销回]|作废|办理|动")
+_LEAVE_IT = phrase(
+    "(?:不对|不是|错了|算了|[，。！ ])*(?:[这那][条个]|原来的|记录|(?P<name>[一-鿿]{1,5}[会日课习]))?(?:你|先)?(?:别|不要|不用|不能)动[它啊了]*[。！]*"
+)
+"""小组会别动, to a card that would change it."""
 _ANY_CARD = ("操作", "卡片")
 _OF_A_CHANGE = ("更正", "修改", "改期", "更改")
 """Where the card changes a meeting, its other names are of the meeting itself."""
@@ -20,6 +24,9 @@ _UNDOES = frozenset({Intent.CANCEL_MEETING, Intent.REVOKE, Intent.CANCEL_ITEM})
 
 def is_one(words: str, card: Shown) -> bool:
     """To a card that takes something back, the same words are a yes."""
+    if leave_it := _LEAVE_IT.fullmatch(words):
+        is_a_change = all(one.intent in (Intent.AMEND, Intent.MOVE_MEETING) for one in card.readings)
+        return is_a_change and len(card.lines) == 1 and (leave_it["name"] or "") in card.lines[0].partition("：")[0]
     found = next(filter(None, (way.fullmatch(words) for way in _WAYS)), None)
     (first, *others), noun = card.readings, found["noun"] if found else ""
     if not noun or others or first.intent in _UNDOES or first.slots.get("what") == "forget_reminder":

@@ -85,3 +85,24 @@ def _from_its_clause(words: str, note: str) -> str:
     return (
         head + note if len(head) <= A_FEW and not _IS_NO_PART_OF_IT.search(head) and " " not in head else note
     )
+
+
+_SO_WE_OBJECT = phrase("[，。 ](?:所以|因此|现|特此)?(?:我们|我|支部)?(?:对此|对这[条个项])?(?:有|提出?|申请|要求|请求?)(?:异议|复核|申诉)[。！]?$")
+_ANSWERS_FOR = phrase(f"{NAME}(?:同志)?负责(?P<what>[^，。；]{{1,3}})(?=$|[，。；])")
+
+
+def ground_of_an_objection(note: str) -> str:
+    """其实签了，我们有异议 tells of no work that was done. Empty where he does not object."""
+    found = _SO_WE_OBJECT.search(note)
+    return note[: found.start()] if found else ""
+
+
+def as_measures(said: Said, note: str) -> str:
+    """Of 李娜负责检查 more is kept than its last word."""
+    whole = {said.marks.plain(one["what"]): said.marks.plain(one[0]) for one in _ANSWERS_FOR.finditer(said.text)}
+    return "，".join(whole.get(one, one) for one in note.split("，")) if "，" in note else note
+
+
+def as_a_remark(_said: Said, note: str) -> str:
+    """Beside points: 七支部的 has lost its branch."""
+    return note.removeprefix("的")

@@ -59,6 +59,10 @@ _GOES_ON = phrase(
 )
 
 
+_WHO_OF_THEM = phrase(f"^{BRANCH}[^，。？]*(?:怎么|咋|为什么|这么)[^，。？]*[，。？ ]+(?:都?是)?谁")
+"""二十三支部怎么这么低，谁缺得最多: its members, and no branches."""
+
+
 def asked(said: Said, usual: Understanding) -> Reading | None:
     """Of whoever oversees all branches; not where it is surely a deed."""
     is_a_deed = usual.sure is Sure.QUITE and any(
@@ -95,6 +99,8 @@ def _reading(said: Said, *, is_of_branches: bool = False) -> Reading | None:
     clauses = [one for one in clauses if not _NOT_MEANT.search(one.words)]
     meant = said.part("，".join(one.text for one in clauses))
     if _IS_SOMETHING_ELSE.search(meant.words) or not (is_of_branches or _OF_BRANCHES.search(meant.words)):
+        return None
+    if _WHO_OF_THEM.search(meant.text):
         return None
     picking = [(one, pick) for one in clauses if (pick := _pick(one))]
     if not picking or any(one != ALL for clause, _ in picking for one in clause.values(BRANCH)):
