@@ -12,9 +12,9 @@ from datetime import date, datetime
 from decimal import Decimal
 
 from bot.domain.activity import EVENT_NAMES, THERE, Activity, Attendance, Event, Leave, Presence, Reason
+from bot.domain.book_entry import BOOK_NAMES, Book, BookEntry
 from bot.domain.ledger import Service
 from bot.domain.measures.outcome import Advice, periods
-from bot.domain.book_entry import BOOK_NAMES, Book, BookEntry
 from bot.domain.people import Person
 
 _WEEKDAYS = "一二三四五六日"

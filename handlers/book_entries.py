@@ -82,7 +82,7 @@ def strike_out(message: Message, work: Work) -> Reply | Proposal:
 
 def _meant(message: Message, standing: list[Standing], work: Work) -> Standing | Reply:
     shown = BookEntry.of(message.slots[WAS])
-    found = next((one for one in standing if one.entry == shown), None)
+    found = book_entries.as_shown(standing, shown)
     if found is None:
         return Reply(f"没有改：{_title(shown)}刚才有人改过或撤销了。还要改的话，请再说一遍。")
     return _too_late(shown) if work.ratings.published(shown.on.year) else found

@@ -27,6 +27,7 @@ from bot.domain.refusal import NotAllowed
 from bot.language.context.readdressing import ON_LEAVE
 from bot.language.exactly.addressees import BUT
 from bot.language.exactly.addressing import PASSED_ON, TO
+from bot.language.exactly.its_note import only_points
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -48,6 +49,8 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
 
 
 def _notify(message: Message, work: Work) -> Reply | Proposal | Question:
+    if "names" in message.slots and only_points(message.slots.get(WORDS, "")) and not message.confirmed:
+        return Question("对方看不到您前面说的话。请问要带什么话？确认后原样发出。", fills=WORDS)
     if WORDS in message.slots:
         to_them = "names" in message.slots and TO not in message.slots
         return in_own_words(

@@ -139,7 +139,10 @@ def own_make_up(message: Message, work: Work) -> Reply:
         return Reply(over, aside=_in_private())
     if not owed and (coming := owed_study.to_come(message, work)):
         is_ahead = min(owed_study.days_to_come(message, work)) > message.today
-        return Reply("\n".join([*["现在没有要补的。"] * is_ahead, *coming, "学完说一声“补学完了”就行。"]), aside=_in_private())
+        return Reply(
+            "\n".join([*["现在没有要补的。"] * is_ahead, *coming, "学完说一声“补学完了”就行。"]),
+            aside=_in_private(),
+        )
     if not owed:
         what = "补学学的是落下那一次的内容。" if message.says(Cue.CONTENT) else ""
         return Reply(

@@ -53,7 +53,7 @@ def within_reach(work: Work, by: Person, today: date) -> list[Standing]:
         found += _classes(work.studies.trainings_of_branch(branch, first, today), work)
     else:
         found += _classes(work.studies.trainings(by.account, first, today), work)
-    return sorted(reversed(found), key=lambda one: one.entry.on, reverse=True)
+    return sorted(found, key=lambda one: one.entry.on)[::-1]
 
 
 def _classes(trainings: Sequence[Training], work: Work) -> list[Standing]:
@@ -62,6 +62,18 @@ def _classes(trainings: Sequence[Training], work: Work) -> list[Standing]:
         if (person := work.people.roster().person(one.account)) is not None:
             classes[BookEntry(Book.TRAINING, one.on, (), one.hours, one.title)][person.name] = one
     return [Standing(replace(it, people=tuple(each)), tuple(each.values())) for it, each in classes.items()]
+
+
+def as_shown(standing: Sequence[Standing], shown: BookEntry) -> Standing | None:
+    """Of a class also some of its people. None where it has been changed since."""
+    for one in standing:
+        if one.entry == shown:
+            return one
+        is_of_that_class = shown.book is Book.TRAINING and replace(one.entry, people=shown.people) == shown
+        if is_of_that_class and set(shown.people) < set(one.entry.people):
+            theirs = dict(zip(one.entry.people, one.facts, strict=True))
+            return Standing(shown, tuple(theirs[name] for name in shown.people))
+    return None
 
 
 def strike_out(work: Work, house: House, by: Person, was: Standing, at: datetime) -> None:
@@ -115,7 +127,8 @@ def in_its_way(standing: Sequence[Standing], was: Standing, now: BookEntry) -> B
     alike = (
         one.entry
         for one in standing
-        if one is not was and (one.entry.book, one.entry.on, one.entry.topic) == (now.book, now.on, now.topic)
+        if was.facts[0] not in one.facts
+        and (one.entry.book, one.entry.on, one.entry.topic) == (now.book, now.on, now.topic)
     )
     is_of_each = now.book in (Book.TRAINING, Book.TALK)
     return next(

@@ -18,7 +18,13 @@ from bot.language.context.swapping import swapped
 from bot.language.context.talk_of_others import as_it_was_held
 from bot.language.context.verdicts import reason, term_instead
 from bot.language.context.wavering import is_denied, only_makes_sure
-from bot.language.exactly.its_note import as_a_reason, as_a_remark, as_it_is_kept, as_measures, ground_of_an_objection
+from bot.language.exactly.its_note import (
+    as_a_reason,
+    as_a_remark,
+    as_it_is_kept,
+    as_measures,
+    ground_of_an_objection,
+)
 from bot.language.exactly.its_topic import what_it_names, what_it_was_for, with_what_was_done
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import SAID, SHOWN_FIRST, Intent
@@ -71,7 +77,9 @@ def as_it_is_meant(message: Message) -> Message:
         return replace(message, intent=Intent.QUERY_ITEMS, slots={"item": message.slots["item"]})
     if message.confirmed or message.tap is not None:
         return message
-    if message.intent is Intent.SUBMIT_ITEM and (why := ground_of_an_objection(message.slots.get("note", ""))):
+    if message.intent is Intent.SUBMIT_ITEM and (
+        why := ground_of_an_objection(message.slots.get("note", ""))
+    ):
         objects = reading(Intent.OBJECT_ITEM, item=message.slots.get("item"), note=why, **{SHOWN_FIRST: True})
         return replace(message, intent=objects.intent, slots=objects.slots)
     message = message if message.answers else _with_its_own_words(message)

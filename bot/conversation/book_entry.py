@@ -16,6 +16,8 @@ from bot.conversation.just_said import JUST
 from bot.conversation.own_record import LATEST
 from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry, Tried
+from bot.conversation.spoken_of import shown_last
+from bot.conversation.talk_again import WAS_ON
 from bot.domain import permissions
 from bot.domain.book_entry import Book, BookEntry
 from bot.language.books import changes, pointing
@@ -27,7 +29,7 @@ from bot.store.work import Work
 
 BOOK_ENTRY, WAS, NOW = "book_entry", "entry_was", "entry_now"
 """What such a reading is about, and its slots."""
-PUT_RIGHT = "已更正："
+PUT_RIGHT, _TO_BE_CHECKED = "已更正：", "请核对这条登记："
 CHOICES, LISTED = 3, 12
 _NO_NEW_ENTRY = frozenset({Intent.OTHER, Intent.AMEND, Intent.REVOKE})
 _OF_THE_BOOKS = _NO_NEW_ENTRY | {Intent.LOG_ACTIVITY, Intent.LOG_TALK}
@@ -36,7 +38,7 @@ _OF_THE_BOOKS = _NO_NEW_ENTRY | {Intent.LOG_ACTIVITY, Intent.LOG_TALK}
 def second_try(message: Message, card: Pending | None, work: Work) -> list[SecondTry]:
     if message.tap is not None:
         return []
-    shown = _on_it(card) if card is not None else _just_put_right(message, work)
+    shown = _on_it(card) if card is not None else _spoken_of_last(message, work)
     if shown is None and not pointing.may_be_of_the_books(message.text):
         return []
     said = pointing.with_its_days(message.reader.marked(message.text, message.sender, message.at))
@@ -50,11 +52,12 @@ def second_try(message: Message, card: Pending | None, work: Work) -> list[Secon
     meant = pointing.meant(said, [one.entry for one in standing])[:CHOICES]
     if not meant:
         return _none_of_them(said, standing) if _keeps_books(message) else []
+    is_fresh = _is_his_last(message, [one for one in standing if one.entry in meant], work)
+    meant = [changes.of_whom(said, one) for one in meant]
     each = [changes.as_it_shall_be(said, one) for one in meant]
     if each[0] == meant[0] and not pointing.calls_it_wrong(said):
         return []
-    is_fresh = _is_his_last(message, [one for one in standing if one.entry in meant], work)
-    is_needed = partial(_is_needed, says_so=pointing.puts_right(said), is_fresh=is_fresh)
+    is_needed = partial(_is_needed, meant[0], each[0], says_so=pointing.puts_right(said), is_fresh=is_fresh)
     if not (meant[0].speakers or _keeps_books(message)):
         if each[0] == replace(meant[0], people=(*meant[0].people, message.sender.name)):
             return [
@@ -92,12 +95,21 @@ def _is_its_receipt(shown: str, entry: BookEntry) -> bool:
     return shown.startswith(f"{PUT_RIGHT}{wording.book_entry(entry)}")
 
 
-def _is_needed(usual: Tried, *, says_so: bool, is_fresh: bool) -> bool:
+def _is_needed(was: BookEntry, now: BookEntry | None, usual: Tried, *, says_so: bool, is_fresh: bool) -> bool:
     """What he has logged himself within a day he takes back, and puts right, in the usual way."""
     intents = {one.intent for one in usual.waits}
+    is_of_its_hours = was.book is Book.TRAINING and now is not None and replace(now, hours=was.hours) == was
+    if is_of_its_hours and any(
+        one.slots.get("date") == str(was.on) and PEOPLE in one.slots for one in usual.waits
+    ):
+        return False  # a class that is logged again takes its own place
     if not says_so:
         return (usual.is_poor and intents <= _NO_NEW_ENTRY) or Intent.AMEND in intents
-    has_its_way = usual.wrote or Intent.REVOKE in intents or any(INSTEAD in one.slots for one in usual.waits)
+    has_its_way = (
+        usual.wrote
+        or Intent.REVOKE in intents
+        or any(one.slots.keys() & {INSTEAD, WAS_ON} for one in usual.waits)
+    )
     return not (is_fresh and has_its_way)
 
 
@@ -119,13 +131,17 @@ def _on_it(card: Pending) -> Reading | None:
     return waits.readings[0] if is_ours else None
 
 
-def _just_put_right(message: Message, work: Work) -> Reading | None:
+def _spoken_of_last(message: Message, work: Work) -> Reading | None:
+    """He has just put it right, or a member has asked him to."""
+    if not message.sender.offices:
+        return None
     answers = work.inbox.answers(str(message.address), message.at - JUST, 2)
     shown = next((one.text for one, _ in answers if one.text != _NOT_UNDONE), "")
-    standing = book_entries.within_reach(work, message.sender, message.today) if PUT_RIGHT in shown else []
-    return next(
-        (_reading(one.entry, one.entry) for one in standing if _is_its_receipt(shown, one.entry)), None
-    )
+    shown = last if _TO_BE_CHECKED in (last := shown_last(message, work)) else shown
+    if not shown.startswith(PUT_RIGHT) and _TO_BE_CHECKED not in shown:
+        return None
+    each = (one.entry for one in book_entries.within_reach(work, message.sender, message.today))
+    return next((_reading(one, one) for one in each if wording.book_entry(one) in shown), None)
 
 
 def _one_more_change(
@@ -140,7 +156,8 @@ def _one_more_change(
         # to a card it is a no; and of the new records of a class or a talk, 撤销 would leave nothing
         is_new = card is None and was.book in (Book.TRAINING, Book.TALK)
         return [SecondTry(_is_of_nothing_else, lambda: Reply(_NOT_UNDONE), _writes_nothing)] * is_new
-    if now == so_far:
+    is_said_again = card is not None and pointing.kinds_named(said.words) and pointing.puts_right(said)
+    if now == so_far and not is_said_again:
         return []
 
     def answer() -> Reply:
@@ -150,7 +167,8 @@ def _one_more_change(
 
     def is_needed(usual: Tried) -> bool:
         may_be_new = card is None and not usual.is_poor and not pointing.puts_right(said)
-        return _is_of_nothing_else(usual) and not may_be_new
+        is_passed_back = card is None and [one.slots.get("to") for one in usual.waits] == ["passed_on"]
+        return (is_passed_back or _is_of_nothing_else(usual)) and not may_be_new
 
     return [SecondTry(is_needed, answer, _writes_nothing)]
 
@@ -183,7 +201,7 @@ def _to_his_secretary(
     secretary = message.roster.secretary(message.sender.branch, message.today)
     if secretary is None:
         return []
-    words = f"请核对{wording.book_entry(entry)}的登记：{message.text}"
+    words = f"{_TO_BE_CHECKED}{wording.book_entry(entry)}。{message.text}"
     passed_on = Reading(Intent.NOTIFY, {"words": words, "to": "passed_on", "names": [secretary.name]})
 
     def answer() -> Reply:
@@ -213,7 +231,7 @@ def _has_done_nothing(usual: Tried) -> bool:
 
 def _what_stands(message: Message, said: Said, work: Work) -> list[SecondTry]:
     def is_needed(usual: Tried) -> bool:
-        is_taken_for_a_report = any(one.intent in _OF_THE_BOOKS for one in usual.waits)
+        is_taken_for_a_report = any(one.intent in {*_OF_THE_BOOKS, Intent.NOTIFY} for one in usual.waits)
         return not usual.wrote and (how_it_went.has_no_answer(usual.reply.text) or is_taken_for_a_report)
 
     def answer() -> Reply:

@@ -232,7 +232,7 @@ class Listener:
         if is_his_own and speaker.roles and by_their_state.MAY_BE_OF_SOME.search(text):
             some = by_their_state.asked(reader.marked(text, speaker, incoming.at), sense.understanding)
             if some and not incoming.quoted and by_their_state.is_no_deed(sense.halves):
-                return Sense(Understanding((some,)), only_asks=True)
+                return Sense(Understanding((some,)))  # what is listed is kept, for 第一个通过
         if incoming.tap is not None or not figures.may_ask(speaker, text):
             return sense
         said = reader.marked(text, speaker, incoming.at)

@@ -27,6 +27,7 @@ from bot.language.context import (
     its_end,
     near_it,
     second_thought,
+    suggested,
     the_next_problem,
     to_what_goes_out,
     whole_house,
@@ -59,6 +60,7 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
         _with_a_pause_behind_the_yes,
         _as_a_yes,
         _to_what_goes_out,
+        _as_it_was_offered,
         _said_by_the_way,
         _to_a_guess_that_is_gone,
         _for_no_rule,
@@ -120,6 +122,12 @@ def _to_what_goes_out(heard: Heard, listener: Listener, work: Work) -> Heard:
     speaks_of_one = bool(heard.roster.named_in(shown.readings[0].slots.get(WORDS, "")))
     words = to_what_goes_out.in_plain_words(said, shown.readings[0], speaks_of_one=speaks_of_one)
     return _as_if_said(words, heard, listener)
+
+
+def _as_it_was_offered(heard: Heard, listener: Listener, work: Work) -> Heard:
+    may_be = not heard.incoming.tap and suggested.TELL_THEM_NOW.fullmatch(clean(heard.text))
+    is_taken = may_be and suggested.offers_to_tell_them(_shown_last(heard, work))
+    return _as_if_said(suggested.TO_TELL_THEM if is_taken else "", heard, listener)
 
 
 def _said_by_the_way(heard: Heard, listener: Listener, work: Work) -> Heard:

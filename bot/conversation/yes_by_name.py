@@ -38,7 +38,9 @@ def in_a_word(heard: Heard, listener: Listener, work: Work) -> str:
     is_before_him = shown.is_in_sight and incoming.at - card.asked_at <= waiting.JUST
     if shown.is_in_sight and no_by_name.is_one(said.words, shown):
         return NO
-    if incoming.at - card.asked_at <= waiting.JUST and echo.is_one(said.words, shown, names=bool(said.known())):
+    if incoming.at - card.asked_at <= waiting.JUST and echo.is_one(
+        said.words, shown, names=bool(said.known())
+    ):
         return YES
     if is_before_him and (
         outright_yes.gives_up_the_one_before(said, shown)

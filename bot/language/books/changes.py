@@ -25,7 +25,9 @@ _OF_ITS_DAY = phrase("日期|日子|时间(?!也算)|[早晚差]了?[一两]天"
 _A_LENGTH = phrase(
     f"(?:(?P<old>{_IS_OLD})|(?P<less>少[报记登写算填]?了)|(?P<more>多[报记登写算填]了)|(?P<new>{_IS_NEW}))?(?P<length>{LENGTH})"
 )
-_SO_MANY_HOURS = phrase(f"(?:学时|时长|课时)[^，。]*?(?:改[成为]?|应?该?[是为])({NUMBER})(?=$|[，。 吧])")
+_SO_MANY_HOURS = phrase(
+    f"(?:学时|时长|课时)(?:[^，。]{{0,4}}，)?[^，。]*?(?:改[成为]?|应?该?[是为])({NUMBER})(?=$|[，。 吧])"
+)
 _WAS_NOT_DONE = phrase("[没未]有?(?:[跟和找].{1,4})?(?:谈|聊|去|讲|参加)")
 _TITLED = phrase(
     "(?:主题|内容|名称|题目|班次|班名)(?:[^，。]{0,7}，)?[^，。]{0,6}?(?:[改换][成为]|更正为|应[该当]?[是为]|(?<!不)是|叫|写(?![错的得成])上?|：)：?(?P<new>[^，。；？]+)"
@@ -56,6 +58,15 @@ def as_it_shall_be(said: Said, entry: BookEntry, *, is_in_hand: bool = False) ->
     return replace(now, hours=_hours(said, entry) or entry.hours, topic=_topic(said, entry) or entry.topic)
 
 
+def of_whom(said: Said, entry: BookEntry) -> BookEntry:
+    """孙涛的培训是4学时: each has a record of his own, and the others' stay as they are."""
+    now, named = as_it_shall_be(said, entry), {one.name for one in said.known()}
+    his = tuple(one for one in entry.people if one in named)
+    is_of_some = entry.book is Book.TRAINING and his and not re.search("[他她]们|等|都", said.words)
+    is_of_some = is_of_some and now is not None and now.people == entry.people and now.hours != entry.hours
+    return replace(entry, people=his) if is_of_some else entry
+
+
 def strikes_all_of_it(said: Said, *, is_asked: bool) -> bool:
     """不要了, to a card, is a no; 整条删掉 is none."""
     return strikes_out(said) and (is_asked or "整" in said.words) and "不要了" not in said.words
@@ -63,6 +74,8 @@ def strikes_all_of_it(said: Said, *, is_asked: bool) -> bool:
 
 def _day(said: Said, entry: BookEntry, *, is_in_hand: bool) -> date | None:
     any_will_do = is_in_hand or _OF_ITS_DAY.search(said.words) is not None
+    if is_in_hand and any(one["new"] for one in _A_DAY.finditer(said.text)):
+        any_will_do = False  # the other is the one that it had before the card
     found: list[tuple[bool, bool, date]] = []
     for one in _A_DAY.finditer(said.text):
         value: Day = said.marks.value(one["day"])

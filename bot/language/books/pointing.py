@@ -47,7 +47,7 @@ _POINTS_AT = phrase(
     f"(?<![是改换挪调成为到])(?<!是在)(?P<time>{DAY}|{PERIOD})(?P<behind>{PART}?[的那这][^，。；]*|[^，。；]*)"
 )
 _NO_NEW_DAY = phrase(f"(?:(?<=不是)|(?<=[记写登填录]成)|(?<![是改成到为]))({DAY})")
-_IS_SO_LONG = phrase(f"{DAY}[的那].*(?:是|才|就|只[有上干做]了?){LENGTH}")
+_IS_OTHERWISE = phrase(f"{DAY}[的那].*(?:是|才|就|只[有上干做]了?){LENGTH}|{DAY}[^，。]*的[^，。]*是{DAY}$")
 _IN_FIGURES = phrase(r"(1[0-2]|[1-9])\.([0-3]?\d)")
 _A_BARE_NUMBER = phrase(f"(?<!时长)(?<!时长改[成为]){NUMBER}(?![分个小学])")
 _HOLLOW = frozenset(
@@ -74,7 +74,7 @@ def with_its_days(said: Said) -> Said:
 
 def puts_right(said: Said) -> bool:
     """By a word for it; other words do so only where they differ from the entry, and nothing else is made of them."""
-    return _SAYS_SO.search(said.words) is not None or said.has(_IS_SO_LONG)
+    return _SAYS_SO.search(said.words) is not None or said.has(_IS_OTHERWISE)
 
 
 def may_put_one_right(said: Said) -> bool:
@@ -141,8 +141,8 @@ def has_its_own_day(said: Said) -> bool:
 
 def goes_on_with(said: Said, was: BookEntry, so_far: BookEntry) -> bool:
     """With the entry that is before his eyes: nothing else is named."""
-    is_another = (
-        kinds_named(said.words) - {was.book} or said.event() is not None and not kinds_named(said.words)
+    is_another = kinds_named(said.words) - {was.book} or (
+        said.event() is not None and not kinds_named(said.words)
     )
     of_another_day = any(
         re.match("[的那]", one["behind"])

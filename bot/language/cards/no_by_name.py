@@ -26,7 +26,11 @@ def is_one(words: str, card: Shown) -> bool:
     """To a card that takes something back, the same words are a yes."""
     if leave_it := _LEAVE_IT.fullmatch(words):
         is_a_change = all(one.intent in (Intent.AMEND, Intent.MOVE_MEETING) for one in card.readings)
-        return is_a_change and len(card.lines) == 1 and (leave_it["name"] or "") in card.lines[0].partition("：")[0]
+        return (
+            is_a_change
+            and len(card.lines) == 1
+            and (leave_it["name"] or "") in card.lines[0].partition("：")[0]
+        )
     found = next(filter(None, (way.fullmatch(words) for way in _WAYS)), None)
     (first, *others), noun = card.readings, found["noun"] if found else ""
     if not noun or others or first.intent in _UNDOES or first.slots.get("what") == "forget_reminder":

@@ -22,7 +22,7 @@ LONGEST = 45
 _LOOK_EVERYWHERE = frozenset({Role.INSPECTOR, Role.ORGAN_OFFICE, Role.FULL_TIME_DEPUTY, Role.ORGAN_SECRETARY})
 _NOT_YET = "[没未]有?(?:人|来得及|去|点)?"
 _CALLED = {
-    Such.OVERDUE: "(?<![没未不会要快将])(?:逾期|超期|超时|过期)|[过超误][了过出]*(?:整改)?(?:期限|时限|截止|时间)|到期了?[还仍都]?[没未]"
+    Such.OVERDUE: "(?<![没未不会要快将延])(?:逾期|超期|超时|过期)|[过超误][了过出]*(?:整改)?(?:期限|时限|截止|时间)|到期了?[还仍都]?[没未]"
     "|(?:期限|时间|日子)(?:都|已经?|早就?)*过了",
     Such.EXTENSION: "(?<![没未不])(?:申请|要求?|提了?|想|在|批|报)延|延期(?:的|申请|待批|还?[等没])|宽限|延不延|来不及|缓一缓|[往向]后[推延拖]|要时间|推迟期限",
     Such.RETURNED: "退回|打回|返工|被退|驳回(?!延|异)|[我你]退[了过]?的|验[收了]?[没未不](?:通?过|合格)|[没不]给过|重新?[弄改]的",
@@ -46,12 +46,13 @@ _WANTS_THEM = phrase(
 _ANOTHER_MATTER = phrase(
     "假|党费|补学|学习|学时|分(?!别)|星|申报|总结|计划|材料|台账|名册|报告|心得|怎么(?!样|回事)|如何|咋(?!样)|为[啥什]|能不能|可以(?!验)|规定|(?<!也)算(?!上)|最|排|率"
     "|催(?!办?[以之]?后|过|了)|提醒|通知|转告|导出|表|文件|批准|同意|[这那该]个?支部|[他她]们(?:的|有|还|那)|[里其][面中头]|(?<![没未不])通过(?=[，。了吧]|$)|几次|多久|多少天|严重|较重|一般|快到"
-    "|销号了|已销|异议|佐证|照片|谁(?!家)|这个|(?:什么|啥)意思|(?:什么|啥)叫|(?:要|需要?)(?:什么|啥)"
+    "|销号|已销|改[为成]|没有?逾期(?!的)|异议|佐证|照片|谁(?!家)|这个|(?:什么|啥)意思|(?:什么|啥)叫|(?:要|需要?)(?:什么|啥)"
 )
 _WHAT_FOR = phrase("[，。？ ]+(?:我|咱们?)[好去要得来再]+(?:一起)?(?:催|提醒|通知|打电话)[^，。]{0,4}。?$")
 _OF_THEIR_PROBLEMS = phrase("问题|整改|[报交]了[没吗]")
 _OF_A_TIME = phrase(f"(?:{DAY}|{PERIOD})[前内]?(?:要|就|会)?(?:到期|逾期|退回|提交|交的)")
 _ONLY_WHICH = phrase("(?:的(?:那[个件条项俩些两几]+)?(?:问题)?|也算上?|哪些.*)$")
+_WHICH_BRANCHES = phrase(f"哪[些几个]+{BRANCH}")
 _ALL_BUT = phrase(f"除[了开去]?(?:{BRANCH}[、和]?)+")
 
 
@@ -85,6 +86,8 @@ def _may_be_one(said: Said, usual: Understanding) -> bool:
     words = said.marks.plain(re.sub(BRANCH, "", said.text))
     if said.speaker.roles.isdisjoint(_LOOK_EVERYWHERE) or len(said.words) > LONGEST:
         return False
+    if said.has(_WHICH_BRANCHES) and usual.sure is Sure.QUITE and usual.asked is None:
+        return False  # that has an answer of its own
     if numbered(as_items(said)) or re.search(EVENT, said.text) or said.has(_OF_A_TIME):
         return False
     is_sure = usual.sure is Sure.QUITE and usual.asked is None and not said.in_its_mood().asks

@@ -54,3 +54,14 @@ _ANOTHER_STAR = phrase("是否改报([一二三四])星")
 def star_suggested(shown: str) -> int | None:
     found = _ANOTHER_STAR.search(shown)
     return "一二三四".index(found[1]) + 1 if found else None
+
+
+TO_TELL_THEM = "通知大家"
+TELL_THEM_NOW = phrase(
+    "(?:那|好的?，|行，)?(?:现在|那)就?(?:通知|发)(?:大家|他们|一下)?(?:吧(?:，(?:别人|大家|他们|免得|省得|不然|要不|怕)[^，。]{2,12})?)?[。！]?"
+)
+"""What follows is why, and no notice."""
+
+
+def offers_to_tell_them(shown: str) -> bool:
+    return f"说“{TO_TELL_THEM}”" in shown

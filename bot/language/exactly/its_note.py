@@ -87,7 +87,9 @@ def _from_its_clause(words: str, note: str) -> str:
     )
 
 
-_SO_WE_OBJECT = phrase("[，。 ](?:所以|因此|现|特此)?(?:我们|我|支部)?(?:对此|对这[条个项])?(?:有|提出?|申请|要求|请求?)(?:异议|复核|申诉)[。！]?$")
+_SO_WE_OBJECT = phrase(
+    "[，。 ](?:所以|因此|现|特此)?(?:我们|我|支部)?(?:对此|对这[条个项])?(?:有|提出?|申请|要求|请求?)(?:异议|复核|申诉)[。！]?$"
+)
 _ANSWERS_FOR = phrase(f"{NAME}(?:同志)?负责(?P<what>[^，。；]{{1,3}})(?=$|[，。；])")
 
 
@@ -99,10 +101,22 @@ def ground_of_an_objection(note: str) -> str:
 
 def as_measures(said: Said, note: str) -> str:
     """Of 李娜负责检查 more is kept than its last word."""
-    whole = {said.marks.plain(one["what"]): said.marks.plain(one[0]) for one in _ANSWERS_FOR.finditer(said.text)}
+    whole = {
+        said.marks.plain(one["what"]): said.marks.plain(one[0]) for one in _ANSWERS_FOR.finditer(said.text)
+    }
     return "，".join(whole.get(one, one) for one in note.split("，")) if "，" in note else note
 
 
 def as_a_remark(_said: Said, note: str) -> str:
     """Beside points: 七支部的 has lost its branch."""
     return note.removeprefix("的")
+
+
+_WHAT_WAS_SAID = phrase(
+    "把?(?:我?(?:刚才|刚刚|上面|前面)(?:说的|发的)?[这那]?[个件条些]?|[这那][个件条些])(?:事儿?|事情|情况|话|内容)"
+)
+
+
+def only_points(words: str) -> bool:
+    """刚才那个事: who gets it has not seen what was said before."""
+    return _WHAT_WAS_SAID.fullmatch(words) is not None

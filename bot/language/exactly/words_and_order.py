@@ -6,6 +6,7 @@ The rest is for them. It is never picked from the message: only what is known to
 import re
 from dataclasses import dataclass
 
+from bot.language.context.suggested import TELL_THEM_NOW
 from bot.language.exactly.addressees import joined_up, named_in
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.exactly.who_is_told import rows_at
@@ -60,8 +61,6 @@ _ASKS_THEM = phrase(
     f"(?:(?<![^，。；：！ 了])(?P<has>[让叫喊]|并提醒)|(?<![申聘邀])请|(?<![^，。；：！ ])(?={SEVERAL}[^，。了]{{0,6}}(?:请(?!假)|[要带]|务必|记得|每人)))(?P<whom>{SEVERAL})(?!还?[没未]|[的里中])"
 )
 
-_AS_WE_HAVE_OFFERED = phrase("(?:那|好的?，|行，)?(?:现在|那)就?(?:通知|发)(?:[⠀-⡿]|一下)?吧，(?:别人|大家|他们|[⠀-⡿]|免得|省得|不然|要不|怕)")
-"""What follows is why, and no notice."""
 _JUST_SAY = phrase("^[，： ]?(?:就说|内容是)")
 _THEY_FIRST = phrase(f"{_PAUSE}*({SEVERAL})")
 _NOBODY_KNOWN = "?"
@@ -73,7 +72,7 @@ _AN_ASIDE = phrase(
     "[你您](?:[可先就千万]*(?:别|不[用要]|莫)[^，。]{0,2}[说提写发讲跟点吭告解]|快点|受累|原样|再告诉|[替帮]我|写.{1,3}点|把标点)"
     "|[帮替]我(?:去掉|拟|润色|改)|措辞|[语口]气[^，。]{0,3}[点些别]|落款写|加抬头|小助手|机器人|发[完好出送][^，。]{0,8}(?:[回给诉跟]我|反馈)|给我回个?话发了|打字慢"
     "|(?:这句话?|这个|那句)就?(?:别|不[用要])|(?:别|不[用要必]|不需要|没必要)(?:[再另]?(?:群发|[发写说提]了?$|惊动|通知|(?:发|告诉)给?(?:[他她]|[⠀-⣿])))|别显得|别打扰|只发[他她]"
-    "|书记是(?:谁|哪位)[啊呀来着]*？$|(?:单独|分开)发$|^(?:谢谢|多谢)+[你您]?[啦了哈啊]?$|^(?:麻烦|拜托)[你您]?[了啦哒哈]$|^辛苦你?[哒啦]$|^(?:就这样|勿遗漏|[要中行][得不]{1,2}[中行]?)$"
+    "|^[⠀-⣿]是(?:谁|哪位)[啊呀来着]*？$|(?:单独|分开)发$|^(?:谢谢|多谢)+[你您]?[啦了哈啊]?$|^(?:麻烦|拜托)[你您]?[了啦哒哈]$|^辛苦你?[哒啦]$|^(?:就这样|勿遗漏|[要中行][得不]{1,2}[中行]?)$"
 )
 _SPARES = phrase("(?:别|不[用要必]|不需要|没必要)再?(?:发|通知|告诉|惊动)")
 _CLAUSE = phrase("(?:《[^《》]*》|[^，。；！？~… \n])+[，。；！？~… \n]*")
@@ -135,7 +134,7 @@ def for_others(said: Said) -> ForOthers | None:
     called = _CALLS_THEM.match(lettered.text)
     text = lettered.text[called.end() :] if called else lettered.text
     order, asked = _first_order(text), _ASKS_THEM.search(text)
-    if order is not None and _AS_WE_HAVE_OFFERED.match(text):
+    if order is not None and TELL_THEM_NOW.fullmatch(said.words):
         return None
     if order is not None:
         how, whom, text = "urges" if order.groupdict().get("urges") else "tells", _whom(order), _around(order)
