@@ -18,7 +18,7 @@ from bot.domain.inspection import Inspection
 from bot.domain.people import Role
 from bot.domain.refused_work import NoSuchItem
 from bot.domain.such_problems import SUCH_NAMES, Such
-from bot.language.context.by_their_state import BUT, ISSUED_BY, SOME_PROBLEMS, SUCH
+from bot.language.context.by_their_state import BUT, ISSUED_BY, OF_SOME, SUCH
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
@@ -39,10 +39,10 @@ SHOWN_STEPS, IN_DETAIL, TOLD_IN_FULL = 8, 2, 4
     in_group=which_problem.IN_PRIVATE,
 )
 def query_items(message: Message, work: Work) -> Reply | Question:
-    if message.slots.get("what") == SOME_PROBLEMS:
-        state = str(message.slots.get(SUCH, [Such.OPEN])[0])
-        message = replace(message, slots={**message.slots, "state": state})
-        return _everywhere(message, work, state, message.slots.get(OF_BRANCHES, ()))
+    if OF_SOME in message.slots and message.slots["branch"] == ALL:
+        return _everywhere(message, work, message.slots["state"], message.slots.get(OF_BRANCHES, ()))
+    if OF_SOME in message.slots:
+        return _of_branch(message, work, message.slots["branch"], message.slots["state"])
     if number := which_problem.coded(message, work):
         message = replace(message, slots={"item": {"number": number}})
     if "item" in message.slots or message.particulars.only_points:
@@ -189,7 +189,9 @@ def _in_state(message: Message, cases: Sequence[Case], state: str) -> list[Case]
 
 
 def _states(message: Message, state: str) -> list[Such]:
-    return [Such(one) for one in message.slots.get(SUCH, [state])]
+    """A question that goes on from one for several may have named another."""
+    several = message.slots.get(SUCH, ())
+    return [Such(one) for one in (several if state in several else [state])]
 
 
 def _days_over(message: Message, case: Case) -> int:
@@ -215,7 +217,7 @@ def _summary(message: Message, whose: str, cases: Sequence[Case]) -> str:
     closed = sum(case.stage is Stage.CLOSED for case in cases)
     late = f"（逾期{over}项）" if over else ""
     done = f"，已销号{closed}项" if closed else ""
-    if ISSUED_BY in message.slots:
+    if ISSUED_BY in message.slots and message.slots["branch"] == ALL:
         return f"{whose}问题共{len(cases)}项：未销号{len(still)}项{late}{done}。"
     return f"{whose}整改：未销号{len(still)}项{late}{done}。"
 

@@ -53,6 +53,8 @@ def second_try(message: Message, card: Pending | None, work: Work) -> list[Secon
     if not meant:
         return _none_of_them(said, standing) if _keeps_books(message) else []
     is_fresh = _is_his_last(message, [one for one in standing if one.entry in meant], work)
+    if pointing.is_of_another_day(said, meant[0]):
+        return []
     meant = [changes.of_whom(said, one) for one in meant]
     each = [changes.as_it_shall_be(said, one) for one in meant]
     if each[0] == meant[0] and not pointing.calls_it_wrong(said):
@@ -232,7 +234,9 @@ def _has_done_nothing(usual: Tried) -> bool:
 def _what_stands(message: Message, said: Said, work: Work) -> list[SecondTry]:
     def is_needed(usual: Tried) -> bool:
         is_taken_for_a_report = any(one.intent in {*_OF_THE_BOOKS, Intent.NOTIFY} for one in usual.waits)
-        return not usual.wrote and (how_it_went.has_no_answer(usual.reply.text) or is_taken_for_a_report)
+        is_of_that_book = pointing.kinds_named(said.words) <= pointing.kinds_named(usual.reply.text)
+        is_lost = how_it_went.has_no_answer(usual.reply.text) or not (is_of_that_book or usual.waits)
+        return not usual.wrote and (is_lost or is_taken_for_a_report)
 
     def answer() -> Reply:
         standing = book_entries.within_reach(work, message.sender, message.today)

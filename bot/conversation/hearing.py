@@ -21,7 +21,7 @@ from bot.language.cards.plain_yes import may_agree
 from bot.language.cards.reservations import tells_what_lacks
 from bot.language.cards.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
 from bot.language.cards.what_follows import follows
-from bot.language.context import by_their_state, pronouns
+from bot.language.context import pronouns
 from bot.language.context.among_cards import may_sort
 from bot.language.context.among_many import apart_from_its_quote, own_line
 from bot.language.context.anew import may_stay_with_a_branch
@@ -229,10 +229,6 @@ class Listener:
                 leaves_something_out(said) or is_read_as_another(said, sense.understanding)
             )
             sense = replace(sense, is_partial=not is_whole)
-        if is_his_own and speaker.roles and by_their_state.MAY_BE_OF_SOME.search(text):
-            some = by_their_state.asked(reader.marked(text, speaker, incoming.at), sense.understanding)
-            if some and not incoming.quoted and by_their_state.is_no_deed(sense.halves):
-                return Sense(Understanding((some,)))  # what is listed is kept, for 第一个通过
         if incoming.tap is not None or not figures.may_ask(speaker, text):
             return sense
         said = reader.marked(text, speaker, incoming.at)

@@ -24,7 +24,6 @@ from bot.domain.case import Case, Stage
 from bot.language.context import after_a_problem as words
 from bot.language.context import how_it_went, replies
 from bot.language.context.after_a_problem import After
-from bot.language.context.by_their_state import SOME_PROBLEMS
 from bot.language.context.verdicts import verdict
 from bot.language.exactly.whose_problem import OF_BRANCHES, branches_named
 from bot.language.figures.question import FIGURES
@@ -38,7 +37,6 @@ from bot.store.work import Work
 
 IN_FULL = 2
 """So many are told with all their steps; more are listed."""
-_OF_MANY = (FIGURES, SHEET, SOME_PROBLEMS)
 _A_QUESTION_MAY_SEEM = frozenset({Intent.RETURN_ITEM, Intent.VERIFY_ITEM, Intent.ADD_FINDING, Intent.NOTIFY})
 
 
@@ -65,7 +63,7 @@ def answered(
     Raises:
         MustWrite: there is something to try, and only the writer can undo it.
     """
-    if not message.sender.roles & problems.LOOKS_EVERYWHERE or message.slots.get("what") in _OF_MANY:
+    if not message.sender.roles & problems.LOOKS_EVERYWHERE or message.slots.get("what") in (FIGURES, SHEET):
         return usual()
     said = message.reader.marked(message.text, message.sender, message.at)
     passes = words.ends_in_a_pass(said.words)

@@ -8,14 +8,13 @@ from bot.conversation import last_question, waiting
 from bot.conversation.handling import together
 from bot.conversation.hearing import Sense
 from bot.conversation.router import Message
-from bot.language.context.by_their_state import SOME_PROBLEMS
 from bot.language.figures import asking, question, sheet
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.rulebook.question import OF_THE_RULEBOOK
 from bot.store.work import Work
 
 LAST_FEW = 8
-_NEED_NO_SCENE = (question.FIGURES, sheet.SHEET, SOME_PROBLEMS, *OF_THE_RULEBOOK)
+_NEED_NO_SCENE = (question.FIGURES, sheet.SHEET, *OF_THE_RULEBOOK)
 
 
 def answered(message: Message, sense: Sense, work: Work) -> Reply | None:

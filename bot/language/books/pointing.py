@@ -36,7 +36,7 @@ _IS_WRONG = phrase(f"{_WRONG}|少了人|改一?下$|更正一?下?$")
 _SAYS_SO = phrase(f"{_WRONG}|{_GOES}|{_OTHERWISE}")
 _ANOTHER_MATTER = phrase(
     "^[^，。：]{0,6}(?:通知(?!上|书)|提醒|转告|告诉|催)|[还另又]外?有?一[次场回条]|又[去做搞谈找跟和参]|第二[次场]|没[登记报][过呢]?(?=$|[，。：])"
-    "|补登记?一|打算|准备|计划|不用[改动删撤]|没[有啥]?问题|怎么[改删撤办]|如何|问题|整改|自学|补学|党费|[打评给扣].{0,4}分(?!钟)"
+    "|补(?:登记?)?一|漏[登记]?了?[。！]|帮[他她我][们俩]?[记登]|打算|准备|计划|不用[改动删撤]|没[有啥]?问题|怎么[改删撤办]|如何|问题|整改|自学|补学|党费|[打评给扣].{0,4}分(?!钟)"
 )
 _WANTS_IT_DONE = phrase("[改调换][过回]来|(?:帮[我忙]|请|麻烦|给)[^，。？]{0,8}[改删撤加]")
 _OF_A_LEAVE = phrase(f"^[^{NAME[1:-1]}]*(?<![他她天])请[个过]?假|的假|事由|销假")
@@ -45,6 +45,9 @@ _WHAT_STANDS = phrase("[和跟与找]谁|哪些|哪几[次条个天]|哪天|[记
 _NOT_YET = phrase("没|未|差|[要该需能]|支部|缺|漏|算")
 _POINTS_AT = phrase(
     f"(?<![是改换挪调成为到])(?<!是在)(?P<time>{DAY}|{PERIOD})(?P<behind>{PART}?[的那这][^，。；]*|[^，。；]*)"
+)
+_AS_A_RECORD = phrase(
+    f"[那这]一?[条次笔回场]|那个|上[次回]|记录|名单|台账|日[期子]|时[长间]|{_WRONG}|{_GOES}"
 )
 _NO_NEW_DAY = phrase(f"(?:(?<=不是)|(?<=[记写登填录]成)|(?<![是改成到为]))({DAY})")
 _IS_OTHERWISE = phrase(f"{DAY}[的那].*(?:是|才|就|只[有上干做]了?){LENGTH}|{DAY}[^，。]*的[^，。]*是{DAY}$")
@@ -98,7 +101,7 @@ def _begins_with_a_meeting(said: Said) -> bool:
         before, itself = said.marks.plain(said.text[: found.start()]), said.marks.plain(found[0])
         if (
             said.marks.value(found[0]).event is not None
-            and itself != "学习"
+            and (itself != "学习" or re.search(f"{DAY}的?$", said.text[: found.start()]))
             and not kinds_named(before + itself)
         ):
             return True
@@ -166,7 +169,22 @@ def meant(said: Said, entries: Sequence[BookEntry]) -> list[BookEntry]:
     best = max((fit for fit in fits.values() if fit is not None), default=None)
     found = [one for one, fit in fits.items() if fit is not None and fit == best]
     near = [one for one in found if said.today - one.on <= NEAR]
-    return near or (found if best else [])
+    return near or [one for one in found if is_pointed_at(said, one)]
+
+
+def is_of_another_day(said: Said, entry: BookEntry) -> bool:
+    """今早他俩志愿服务1小时，我没去 is a new report."""
+    return said.has(_NO_NEW_DAY) and not is_pointed_at(said, entry)
+
+
+def is_pointed_at(said: Said, entry: BookEntry) -> bool:
+    """As a record, by its time or by its topic; and not only by its kind and people, as a new report would."""
+    times = _NO_NEW_DAY.findall(said.text) + [one["time"] for one in _pointers(said)]
+    return (
+        any(_covers(said, one, entry.on) for one in times)
+        or _AS_A_RECORD.search(said.words) is not None
+        or (not times and _shares_its_topic(said.words, entry.topic))
+    )
 
 
 def kinds_named(words: str) -> set[Book]:

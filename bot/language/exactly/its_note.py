@@ -90,7 +90,7 @@ def _from_its_clause(words: str, note: str) -> str:
 _SO_WE_OBJECT = phrase(
     "[，。 ](?:所以|因此|现|特此)?(?:我们|我|支部)?(?:对此|对这[条个项])?(?:有|提出?|申请|要求|请求?)(?:异议|复核|申诉)[。！]?$"
 )
-_ANSWERS_FOR = phrase(f"{NAME}(?:同志)?负责(?P<what>[^，。；]{{1,3}})(?=$|[，。；])")
+_ANSWERS_FOR = phrase(f"{NAME}(?:同志)?负责(?!整改)(?P<what>[^，。；]{{1,3}})(?=$|[，。；])")
 
 
 def ground_of_an_objection(note: str) -> str:
