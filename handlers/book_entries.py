@@ -9,11 +9,13 @@ from bot.chat import Reply
 from bot.conversation.book_entry import BOOK_ENTRY, NOW, PUT_RIGHT, WAS
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
-from bot.domain.book_entry import BOOK_NAMES, Book, BookEntry
+from bot.domain.book_entry import BOOK_NAMES, ONLY_STRUCK_OUT, Book, BookEntry
 from bot.language.intents import Intent
 from bot.store.work import Work
 
 routes = Router()
+
+_OR_CORRECT = "只是记错了一处的，直接说对的就行。"
 
 
 @routes.on(
@@ -63,20 +65,21 @@ def put_right(message: Message, work: Work) -> Reply | Proposal | Question:
 )
 def strike_out(message: Message, work: Work) -> Reply | Proposal:
     by = message.sender
-    was = _meant(message, book_entries.within_reach(work, by, message.today), work)
+    named = message.slots[WAS]["people"] if message.slots[WAS]["book"] == Book.MAKE_UP else ()
+    was = _meant(message, book_entries.within_reach(work, by, message.today, named), work)
     if isinstance(was, Reply):
         return was
     if not permissions.may_strike_out(by, by.branch, message.today):
         secretary = message.roster.secretary(by.branch, message.today)
         return Reply(
             f"没有撤销：整条撤销由支部书记或副书记办理，请{wording.comrade(secretary) if secretary else '书记'}"
-            f"跟我说“{_how_to_strike_out(was.entry)}”。只是记错了一处的，您直接说对的就行。"
+            f"跟我说“{_how_to_strike_out(was.entry)}”。{_OR_CORRECT * _can_be_corrected(was.entry)}"
         )
     with work.savepoint(keep=message.confirmed):
         book_entries.strike_out(work, message.house, by, was, message.at)
     if message.confirmed:
         return Reply(f"已撤销：{wording.book_entry(was.entry)}。撤错了的话，请重新登记。", done="已撤销")
-    note = "撤销后这一次不再计入，会告知记在名下的同志。只是记错了一处的，直接说对的就行。"
+    note = "撤销后这一次不再计入，会告知记在名下的同志。" + _OR_CORRECT * _can_be_corrected(was.entry)
     return Proposal(f"撤销{_title(was.entry)}", _facts(was.entry), message.slots, note)
 
 
@@ -86,6 +89,10 @@ def _meant(message: Message, standing: list[Standing], work: Work) -> Standing |
     if found is None:
         return Reply(f"没有改：{_title(shown)}刚才有人改过或撤销了。还要改的话，请再说一遍。")
     return _too_late(shown) if work.ratings.published(shown.on.year) else found
+
+
+def _can_be_corrected(entry: BookEntry) -> bool:
+    return entry.book not in ONLY_STRUCK_OUT
 
 
 def _too_late(entry: BookEntry) -> Reply:
@@ -98,11 +105,14 @@ def _title(entry: BookEntry) -> str:
 
 def _how_to_strike_out(entry: BookEntry) -> str:
     whose = f"{entry.speakers[0]}和{entry.people[0]}" if entry.speakers and entry.people else ""
+    if entry.book in ONLY_STRUCK_OUT:
+        return f"撤销{wording.listed(entry.people)}{wording.day(entry.on)}的{BOOK_NAMES[entry.book][-2:]}"
     return f"撤销{wording.day(entry.on)}{whose}的{BOOK_NAMES[entry.book]}"
 
 
 def _facts(entry: BookEntry) -> tuple[tuple[str, str], ...]:
     people = {Book.TALK: "谈话对象", Book.MICRO_LECTURE: "主讲人"}.get(entry.book, "参加人")
+    people = "名单" if entry.book in ONLY_STRUCK_OUT else people
     is_a_class = entry.book is Book.TRAINING
     hours = f"{wording.number(entry.hours)}{'' if is_a_class else '小时'}" if entry.hours else ""
     facts = (

@@ -122,7 +122,7 @@ def approve(message: Message, work: Work) -> Reply | Proposal | Question:
         return _to_decide(message, meant, "批准请假", undone)
     done = [leave.approve(work, message.house, message.sender, one, message.at) for one in meant]
     stays = "".join(_record_stays(message, one, work) for one in done)
-    stays += other_requests(message, work)
+    stays += other_requests(message, work) * (not message.confirmed)  # its card may have them too
     return Reply(_done(done, _GRANTED, undone) + stays, done="已批准", aside=_decided())
 
 

@@ -28,6 +28,7 @@ from bot.language.exactly.its_note import (
 from bot.language.exactly.its_topic import what_it_names, what_it_was_for, with_what_was_done
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import SAID, SHOWN_FIRST, Intent
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.marks import DAY
 from bot.language.marking.said import Said, reading
 from bot.language.pruning.one_by_one import STEPS
@@ -82,6 +83,10 @@ def as_it_is_meant(message: Message) -> Message:
     ):
         objects = reading(Intent.OBJECT_ITEM, item=message.slots.get("item"), note=why, **{SHOWN_FIRST: True})
         return replace(message, intent=objects.intent, slots=objects.slots)
+    if message.intent is Intent.MAKE_UP and "name" in message.slots and message.says(DeedCue.IS_TO_MAKE_UP):
+        return replace(
+            message, intent=Intent.NOTIFY, slots={"what": "make_up", "names": [message.slots["name"]]}
+        )
     message = message if message.answers else _with_its_own_words(message)
     if message.intent is Intent.LOG_ACTIVITY and "topic" in message.slots:
         topic = what_it_was_for(

@@ -11,19 +11,22 @@ from bot.chat import Reply
 from bot.conversation import waiting
 from bot.conversation.completing import INSTEAD
 from bot.conversation.handling import as_it_is_read, together
+from bot.conversation.hearing import MustWrite
 from bot.conversation.joining import joined
 from bot.conversation.just_said import JUST
 from bot.conversation.own_record import LATEST
+from bot.conversation.record_named import taking_back
 from bot.conversation.router import Message
-from bot.conversation.second_try import SecondTry, Tried
+from bot.conversation.second_try import SecondTry, Tried, or_rather
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.talk_again import WAS_ON
 from bot.domain import permissions
-from bot.domain.book_entry import Book, BookEntry
-from bot.language.books import changes, pointing
+from bot.domain.book_entry import ONLY_STRUCK_OUT, Book, BookEntry
+from bot.language.books import changes, people, pointing
 from bot.language.context import how_it_went
 from bot.language.intents import PEOPLE, Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking.said import Said
+from bot.store.entry import OwnRecord
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
@@ -35,9 +38,20 @@ _NO_NEW_ENTRY = frozenset({Intent.OTHER, Intent.AMEND, Intent.REVOKE})
 _OF_THE_BOOKS = _NO_NEW_ENTRY | {Intent.LOG_ACTIVITY, Intent.LOG_TALK}
 
 
-def second_try(message: Message, card: Pending | None, work: Work) -> list[SecondTry]:
-    if message.tap is not None:
-        return []
+def answered(message: Message, usual: Callable[[], Reply], work: Work, *, may_write: bool) -> Reply:
+    """Nothing is written by it.
+
+    Raises:
+        MustWrite: there is something to try, and only the writer can undo it.
+    """
+    card = waiting.current(message, work)
+    others = _second_tries(message, card if card and card.expires_at > message.at else None, work)
+    if others and not may_write:
+        raise MustWrite
+    return or_rather(message, usual, others, work)
+
+
+def _second_tries(message: Message, card: Pending | None, work: Work) -> list[SecondTry]:
     shown = _on_it(card) if card is not None else _spoken_of_last(message, work)
     if shown is None and not pointing.may_be_of_the_books(message.text):
         return []
@@ -48,7 +62,10 @@ def second_try(message: Message, card: Pending | None, work: Work) -> list[Secon
         return _what_stands(message, said, work)
     if not pointing.may_put_one_right(said) or _is_of_its_card(said, card):
         return []
-    standing = book_entries.within_reach(work, message.sender, message.today)
+    named = [one.name for one in said.known()] if Book.MAKE_UP in pointing.kinds_named(said.words) else []
+    if named and len(own := _make_ups_told_by_him(message, said, work)) == 1:
+        return [SecondTry(_shows_no_card, partial(together, message, [taking_back(own)], work))]
+    standing = book_entries.within_reach(work, message.sender, message.today, list(dict.fromkeys(named)))
     meant = pointing.meant(said, [one.entry for one in standing])[:CHOICES]
     if not meant:
         return _none_of_them(said, standing) if _keeps_books(message) else []
@@ -60,7 +77,7 @@ def second_try(message: Message, card: Pending | None, work: Work) -> list[Secon
     if each[0] == meant[0] and not pointing.calls_it_wrong(said):
         return []
     is_needed = partial(_is_needed, meant[0], each[0], says_so=pointing.puts_right(said), is_fresh=is_fresh)
-    if not (meant[0].speakers or _keeps_books(message)):
+    if not (meant[0].speakers or meant[0].book is Book.MAKE_UP or _keeps_books(message)):
         if each[0] == replace(meant[0], people=(*meant[0].people, message.sender.name)):
             return [
                 SecondTry(_has_done_nothing, partial(together, message, [_he_too(message, meant[0])], work))
@@ -93,6 +110,13 @@ def _is_his_last(message: Message, meant: Sequence[Standing], work: Work) -> boo
     return any(all(not _is_its_receipt(answer.text, one) for answer, _ in answers) for one in his)
 
 
+def _make_ups_told_by_him(message: Message, said: Said, work: Work) -> list[OwnRecord]:
+    """Within a day, and of the one who is wrongly on record."""
+    whose = {one.account for one in said.known() if one.name in people.whose_it_is(said)}
+    own = records.of_his_own(work, message.sender, message.at)
+    return [one for one in own if one.study and one.study.make_up_for and one.study.account in whose]
+
+
 def _is_its_receipt(shown: str, entry: BookEntry) -> bool:
     return shown.startswith(f"{PUT_RIGHT}{wording.book_entry(entry)}")
 
@@ -102,7 +126,8 @@ def _is_needed(was: BookEntry, now: BookEntry | None, usual: Tried, *, says_so: 
     intents = {one.intent for one in usual.waits}
     is_of_its_hours = was.book is Book.TRAINING and now is not None and replace(now, hours=was.hours) == was
     if is_of_its_hours and any(
-        one.slots.get("date") == str(was.on) and PEOPLE in one.slots for one in usual.waits
+        one.slots.get("date") == str(was.on) and set(one.slots.get(PEOPLE, ())) == set(was.people)
+        for one in usual.waits
     ):
         return False  # a class that is logged again takes its own place
     if not says_so:
@@ -217,7 +242,11 @@ def _none_of_them(said: Said, standing: Sequence[Standing]) -> list[SecondTry]:
     """He is shown what there is of that kind."""
     books = pointing.kinds_named(said.words)
     there = [wording.book_entry(one.entry) for one in standing if one.entry.book in books][:CHOICES]
-    if not there or not (pointing.calls_it_wrong(said) or pointing.strikes_out(said)):
+    if (
+        not there
+        or books & ONLY_STRUCK_OUT
+        or not (pointing.calls_it_wrong(said) or pointing.strikes_out(said))
+    ):
         return []
     lines = (
         "什么也没有改：没有找到您说的那一条。最近登记的是：",
@@ -225,6 +254,10 @@ def _none_of_them(said: Said, standing: Sequence[Standing]) -> list[SecondTry]:
         "是其中一条的话，请连日期再说一遍。",
     )
     return [SecondTry(_has_done_nothing, lambda: Reply("\n".join(lines)), _writes_nothing)]
+
+
+def _shows_no_card(usual: Tried) -> bool:
+    return not usual.wrote and not how_it_went.is_a_card(usual.reply.text)
 
 
 def _has_done_nothing(usual: Tried) -> bool:

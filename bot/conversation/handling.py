@@ -76,6 +76,7 @@ from bot.language.intents import (
 )
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.text.normalise import clean
 from bot.store.work import Work
@@ -89,6 +90,11 @@ def own_matter(
         return Reply(contradiction, aside=wording.IN_PRIVATE)
     if understanding.readings[:1] and understanding.readings[0].slots.get("kind") == NOTED:
         return together(message, understanding.readings, work)
+    is_a_reminder = [(one.intent, one.slots.get("what")) for one in understanding.readings] == [
+        (Intent.NOTIFY, "make_up")
+    ]
+    if is_a_reminder and message.says(DeedCue.IS_TO_MAKE_UP):  # what he is to do is no report
+        return _one_matter(message, understanding, work, may_write=may_write)
     if wants_nothing_done(clean(message.text)):
         return Reply(wording.LEFT_AS_IT_WAS)
     if understanding.rows:

@@ -1,6 +1,6 @@
 """The usual answer is looked at once more, for what long messages most often lose. Nothing is written by it.
 
-Each look tries the answer that it is given, and keeps it unless it knows better [decision 231, 237, 238, 239, 247, 250, 251, 253].
+Each look tries the answer that it is given, and keeps it unless it knows better [decision 231, 237, 238, 239, 247, 250, 251, 252, 253].
 """
 
 from collections.abc import Callable
@@ -11,6 +11,7 @@ from bot.conversation import (
     agenda_added,
     agenda_told,
     all_he_tells,
+    book_entry,
     card_called,
     deed_first,
     problem_in_question,
@@ -50,6 +51,7 @@ def answered(
         usual = partial(word_and_matter.answered, message, usual, alone, work, may_write=may_write)
         usual = partial(agenda_added.on_its_card, message, typed, usual, work, may_write=may_write)
         usual = partial(problem_in_question.answered, message, usual, alone, work, may_write=may_write)
+        usual = partial(book_entry.answered, message, usual, work, may_write=may_write)
         usual = partial(some_problems.answered, message, usual, work, may_write=may_write)
         usual = partial(card_called.answered, message, usual, work, may_write=may_write)
         usual = partial(words_anew.on_its_card, message, typed, usual, work, may_write=may_write)

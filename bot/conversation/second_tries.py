@@ -3,7 +3,6 @@
 from bot.conversation import (
     about_it,
     asked_politely,
-    book_entry,
     called_off,
     card_untouched,
     choice_and_more,
@@ -11,6 +10,7 @@ from bot.conversation import (
     in_a_few_words,
     its_free_words,
     matter_in_hand,
+    misdated,
     no_less,
     not_done_yet,
     offer_taken,
@@ -40,7 +40,7 @@ def second_tries(
     work: Work,
 ) -> list[SecondTry]:
     return [
-        *book_entry.second_try(message, waits, work),
+        *misdated.second_try(message, waits, work),
         *its_free_words.second_try(message, waits, work),
         *called_off.the_record(message, work),
         *choice_and_more.second_try(message, waits, goes_on, work),

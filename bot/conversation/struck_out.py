@@ -35,7 +35,8 @@ def to_be_voided(message: Message, _alone: Understanding, said: Said, work: Work
         and any(one.state is State.PLANNED for one in work.records.on_day(by.branch, ahead, event))
     ):
         return None
-    if any(_is_of_that_day(one, on) for one in records.of_his_own(work, by, message.at)):
+    own = records.of_his_own(work, by, message.at)
+    if any(_is_of_that_day(one, on) and (one is own[-1] or one.kind != "activity") for one in own):
         return None
     return Understanding(
         (reading(Intent.REVOKE, what="meeting", event=event.value, date=on, group=said.group()),)

@@ -9,13 +9,17 @@ from typing import Any, Self
 
 
 class Book(StrEnum):
-    """The first three have the codes of `ServiceKind`."""
+    """The first three have the codes of `ServiceKind`, the last three those of `PledgeStep`."""
 
     VOLUNTEERING = "volunteering"
     PAIRED_BUILDING = "paired_building"
     MICRO_LECTURE = "micro_lecture"
     TRAINING = "training"
     TALK = "talk"
+    MAKE_UP = "make_up"
+    PLEDGED = "pledged"
+    PROGRESS = "progress"
+    REVIEWED = "reviewed"
 
 
 BOOK_NAMES: dict[Book, str] = {
@@ -24,12 +28,24 @@ BOOK_NAMES: dict[Book, str] = {
     Book.MICRO_LECTURE: "微党课",
     Book.TRAINING: "培训",
     Book.TALK: "谈心谈话",
+    Book.MAKE_UP: "周五学习的补学",
+    Book.PLEDGED: "承诺",
+    Book.PROGRESS: "践诺",
+    Book.REVIEWED: "评诺",
 }
+PLEDGES = frozenset({Book.PLEDGED, Book.PROGRESS, Book.REVIEWED})
+ONLY_STRUCK_OUT = PLEDGES | {Book.MAKE_UP}
+"""They say no more than who and when: a wrong one is struck out, and the right one logged."""
+OF_EACH = PLEDGES | {Book.TRAINING}
+"""Each of its people has a record of his own, so an entry may be taken for some of them."""
 
 
 @dataclass(frozen=True, slots=True)
 class BookEntry:
-    """`people` took part, by name; of a talk they are those whom the `speakers` have talked with."""
+    """`people` took part, by name; of a talk they are those whom the `speakers` have talked with.
+
+    A make-up is `on` the day that was missed.
+    """
 
     book: Book
     on: date

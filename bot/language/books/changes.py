@@ -5,8 +5,8 @@ from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 
-from bot.domain.book_entry import BOOK_NAMES, Book, BookEntry
-from bot.language.books.people import struck_off, those_on_it
+from bot.domain.book_entry import BOOK_NAMES, ONLY_STRUCK_OUT, Book, BookEntry
+from bot.language.books.people import struck_off, those_on_it, whose_it_is
 from bot.language.books.pointing import strikes_out
 from bot.language.marking.days import Day, Tense
 from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART
@@ -42,6 +42,8 @@ _OF_ITS_TOPIC = phrase("主题|内容|名称|题目|班次|地点|(?<!的)名字
 
 def as_it_shall_be(said: Said, entry: BookEntry, *, is_in_hand: bool = False) -> BookEntry | None:
     """None where it is to go. `is_in_hand`: it is before his eyes, so a bare value is a new one."""
+    if entry.book in ONLY_STRUCK_OUT:
+        return entry if is_in_hand else None
     strikes = strikes_out(said)
     people = those_on_it(said, entry, is_in_hand=is_in_hand)
     if strikes and people == entry.people:
@@ -60,8 +62,10 @@ def as_it_shall_be(said: Said, entry: BookEntry, *, is_in_hand: bool = False) ->
 
 def of_whom(said: Said, entry: BookEntry) -> BookEntry:
     """孙涛的培训是4学时: each has a record of his own, and the others' stay as they are."""
-    now, named = as_it_shall_be(said, entry), {one.name for one in said.known()}
+    now, named = as_it_shall_be(said, entry), whose_it_is(said)
     his = tuple(one for one in entry.people if one in named)
+    if entry.book in ONLY_STRUCK_OUT:
+        return replace(entry, people=his)
     is_of_some = entry.book is Book.TRAINING and his and not re.search("[他她]们|等|都", said.words)
     is_of_some = is_of_some and now is not None and now.people == entry.people and now.hours != entry.hours
     return replace(entry, people=his) if is_of_some else entry

@@ -15,7 +15,7 @@ _TELLS = phrase(
     f"|{NAME}(?=[登记填录报]的)"
 )
 """Who has told of the fault, or made it."""
-_IS_MISSING = phrase(f"(?:名单|记录|台账)[上里中]面?(?:怎么|咋)?没有?(?={_ONE})")
+_IS_MISSING = phrase(f"(?:名单|记录|台账)[上里中]面?(?:怎么|咋)?没有?(?={_ONE})|(?:怎么|咋)没有?(?={_ONE})")
 _HIMSELF_TOO = phrase(
     "我(?:自己|本人)?(?:其实|那天|当天|当时|根本|压根)*(?:也|没[有]?|未)(?:一起)?(?:去|在|参加|到|来|讲)|[把有漏了上算是][了]?我(?![们登记写填打弄搞报给手])"
     "|我(?:自己)?的?名字|我[讲去]的|[代替]我|[：、]我|我[、]"
@@ -38,6 +38,7 @@ _THE_WHOLE_LIST = phrase(
     f"|(?:人员?|名单)(?:更正|调整|[改换])[成为](?={_ONE}[、和]?{_ONE})|为准[：，](?={_ONE})|[是有](?:{NUMBER}个?人?)[：，](?={_ONE})"
     f"|(?:实际|其实)上?(?:去|参加)的(?:人|人员)?[是有为](?={_ONE}[、和跟]?{_ONE})|(?:人员?|名单)(?:全|都|整个)[^，。]{{0,2}}(?:错|不对)"
 )
+_NOT_HIS = phrase(f"不是{NAME}|{NAME}(?:其实|根本)?还?没")
 _ONE_MORE = phrase("还有|也|加上|漏|再加|另外")
 _ALL_OF_THEM = phrase("[他她]们|整[条个次场]|[那这]一?[条次场个]|[登记]重|重复|[登记]的")
 
@@ -82,3 +83,9 @@ def struck_off(said: Said, entry: BookEntry) -> tuple[str, ...]:
 def _names(said: Said, text: str) -> list[str]:
     people = (said.speaker if one == "我" else said.marks.value(one).person for one in re.findall(_ONE, text))
     return [one.name for one in people if one is not None]
+
+
+def whose_it_is(said: Said) -> set[str]:
+    """Of 是高翔，不是郑一帆 the one who is wrongly on record."""
+    wrongly = {name for one in _NOT_HIS.findall(said.text) for name in _names(said, one)}
+    return wrongly or {one.name for one in said.known()}

@@ -4,7 +4,8 @@ import re
 from collections.abc import Sequence
 from datetime import date, timedelta
 
-from bot.domain.book_entry import Book, BookEntry
+from bot.domain.book_entry import ONLY_STRUCK_OUT, Book, BookEntry
+from bot.language.books.people import whose_it_is
 from bot.language.marking.days import Day, Tense
 from bot.language.marking.items import as_days
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, MarkKind
@@ -19,6 +20,10 @@ _CALLED = {
     Book.PAIRED_BUILDING: phrase("共建|结对"),
     Book.MICRO_LECTURE: phrase("微党课"),
     Book.TRAINING: phrase("培训"),
+    Book.MAKE_UP: phrase("补[学课]"),
+    Book.PLEDGED: phrase("承诺"),
+    Book.PROGRESS: phrase("践诺"),
+    Book.REVIEWED: phrase("评诺"),
     Book.TALK: phrase("谈心|谈[的了过]?[一两次个]*[话心]|[谈聊]的|那[次条回]谈"),
 }
 _WRONG = "错(?<![不没]错)|有误|不对|对不上|[记登写填][差岔反混]|[搞弄]混|不全|不作数"
@@ -36,9 +41,12 @@ _IS_WRONG = phrase(f"{_WRONG}|少了人|改一?下$|更正一?下?$")
 _SAYS_SO = phrase(f"{_WRONG}|{_GOES}|{_OTHERWISE}")
 _ANOTHER_MATTER = phrase(
     "^[^，。：]{0,6}(?:通知(?!上|书)|提醒|转告|告诉|催)|[还另又]外?有?一[次场回条]|又[去做搞谈找跟和参]|第二[次场]|没[登记报][过呢]?(?=$|[，。：])"
-    "|补(?:登记?)?一|漏[登记]?了?[。！]|帮[他她我][们俩]?[记登]|打算|准备|计划|不用[改动删撤]|没[有啥]?问题|怎么[改删撤办]|如何|问题|整改|自学|补学|党费|[打评给扣].{0,4}分(?!钟)"
+    "|补(?:登记?)?一(?!个)|漏[登记]?了?[。！]|帮[他她我][们俩]?[记登]|打算|准备|计划|不用[改动删撤]|没[有啥]?问题|怎么[改删撤办]|如何|问题|整改|自学|党费|[打评给扣].{0,4}分(?!钟)"
 )
-_WANTS_IT_DONE = phrase("[改调换][过回]来|(?:帮[我忙]|请|麻烦|给)[^，。？]{0,8}[改删撤加]")
+_IS_WRONGLY_HIS = phrase(
+    f"^(?=.*{NAME})(?!.*(?:催|提醒|通知|日期|时间|时长|内容)).*(?:[登记报]错|撤[销回掉了]|删|作废|其实还?没|改回)"
+)
+_WANTS_IT_DONE = phrase("把.{1,4}[加补添]上|[改调换][过回]来|(?:帮[我忙]|请|麻烦|给)[^，。？]{0,8}[改删撤加]")
 _OF_A_LEAVE = phrase(f"^[^{NAME[1:-1]}]*(?<![他她天])请[个过]?假|的假|事由|销假")
 _A_VERDICT = phrase("批准|同意|请假(?![了没])")
 _WHAT_STANDS = phrase("[和跟与找]谁|哪些|哪几[次条个天]|哪天|[记登]的是?(?:谁|什么|啥|几|多少)")
@@ -47,9 +55,10 @@ _POINTS_AT = phrase(
     f"(?<![是改换挪调成为到])(?<!是在)(?P<time>{DAY}|{PERIOD})(?P<behind>{PART}?[的那这][^，。；]*|[^，。；]*)"
 )
 _AS_A_RECORD = phrase(
-    f"[那这]一?[条次笔回场]|那个|上[次回]|记录|名单|台账|日[期子]|时[长间]|{_WRONG}|{_GOES}"
+    f"[那这]一?[条次笔回场]|那个|上[次回]|记录|名单|台账|日[期子]|时[长间]|[记写登填]成|本子上|{_WRONG}|{_GOES}"
 )
-_NO_NEW_DAY = phrase(f"(?:(?<=不是)|(?<=[记写登填录]成)|(?<![是改成到为]))({DAY})")
+_WHEN_IT_WAS_LOGGED = phrase(f"(?:我|给{NAME})*[登记报录]的|补学我?[登记]错")
+_NO_NEW_DAY = phrase(f"(?:(?<=[不就咋]是)|(?<=[记写登填录]成)|(?<![是改成到为]))({DAY})")
 _IS_OTHERWISE = phrase(f"{DAY}[的那].*(?:是|才|就|只[有上干做]了?){LENGTH}|{DAY}[^，。]*的[^，。]*是{DAY}$")
 _IN_FIGURES = phrase(r"(1[0-2]|[1-9])\.([0-3]?\d)")
 _A_BARE_NUMBER = phrase(f"(?<!时长)(?<!时长改[成为]){NUMBER}(?![分个小学])")
@@ -84,8 +93,9 @@ def may_put_one_right(said: Said) -> bool:
     return (
         not _only_asks(said)
         and not _ANOTHER_MATTER.search(said.words)
+        and (kinds_named(said.words).isdisjoint(ONLY_STRUCK_OUT) or said.has(_IS_WRONGLY_HIS))
         and not said.has(_OF_A_LEAVE)
-        and not _begins_with_a_meeting(said)
+        and (not _begins_with_a_meeting(said) or Book.MAKE_UP in kinds_named(said.words))
         and said.branch_name(default=False) is None
     )
 
@@ -110,7 +120,10 @@ def _begins_with_a_meeting(said: Said) -> bool:
 
 def asks_what_stands(said: Said) -> bool:
     """9号我和谁谈的话, 今年登记了哪些培训"""
-    is_of_one_kind = len(kinds_named(said.words)) == 1 and said.branch_name(default=False) is None
+    kinds = kinds_named(said.words)
+    is_of_one_kind = (
+        len(kinds) == 1 and kinds.isdisjoint(ONLY_STRUCK_OUT) and said.branch_name(default=False) is None
+    )
     return is_of_one_kind and said.has(_WHAT_STANDS) and not _NOT_YET.search(said.words)
 
 
@@ -196,11 +209,15 @@ def _fit(said: Said, entry: BookEntry, kinds: set[Book]) -> int | None:
     topic = _shares_its_topic(said.words, entry.topic)
     named = {one.name for one in said.known()}
     on_its_day = any(_covers(said, one, entry.on) for one in _NO_NEW_DAY.findall(said.text))
+    if entry.book in ONLY_STRUCK_OUT and (
+        entry.book not in kinds or whose_it_is(said).isdisjoint(entry.people)
+    ):
+        return None
     is_called = entry.book in kinds or (topic and (not kinds or on_its_day))
     by_its_people = not kinds and not named.isdisjoint(entry.people) and on_its_day and "那条" in said.words
     if not (is_called or by_its_people):
         return None
-    pointers = [one["time"] for one in _pointers(said)]
+    pointers = [one["time"] for one in _pointers(said) if not _WHEN_IT_WAS_LOGGED.match(one["behind"])]
     if pointers and not on_its_day and not _covers(said, pointers[0], entry.on):
         return None
     if entry.speakers and named and named.isdisjoint((*entry.people, *entry.speakers)) and not on_its_day:

@@ -82,7 +82,7 @@ def as_progress(
     if _TO_BE_NOTED.search(words) or (is_free and is_held_back):
         if _ALL_OF_IT_IS_DONE.search(words) and not (is_held_back or _GOES_ON.search(words)):
             return None
-    elif not (is_free and _is_under_way(words, usual)):
+    elif not (is_free and _is_under_way(words, usual)) or _is_a_report(usual):
         return None
     named = {str(numbers.small(one["first"] or one["second"])) for one in _BY_NUMBER.finditer(words)}
     known = {one for one in named if one in ours} or {by_words(words)} - {""}
@@ -90,6 +90,12 @@ def as_progress(
     if len(known) != 1 or (len(note) < SHORTEST and not _NAMES_IT.search(words)):
         return None
     return _noted(known.pop(), note)
+
+
+def _is_a_report(usual: Understanding) -> bool:
+    """学习完事了，我主持的，于到没来 has only a word in common with a problem."""
+    reports = (one.slots for one in usual.readings if one.intent is Intent.LOG_MEETING)
+    return any("event" in one and one.keys() & {"present", "leave", "absent"} for one in reports)
 
 
 def worded_anew(said: Said, told: Reading | None, card: Reading) -> str:

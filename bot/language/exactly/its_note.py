@@ -45,7 +45,7 @@ _CALLS_IT_THE_REASON = phrase("(?:理由|原因)就?[是写为](?!一样|什么)
 _BEHIND_ITS_NUMBER = phrase(
     f"{ITEM}(?:问题)?(?:那[条个项])?的?(?P<told>[^，。；！？ ]{{4,}})[， ](?P<behind>.+)"
 )
-_TELLS_HOW_IT_IS = phrase("[没不未还在了缺差]|正|出差|借调|休假")
+_TELLS_HOW_IT_IS = phrase("[没不未还在了缺差得需要等]|正|出差|借调|休假")
 _IS_THE_REQUEST = phrase(
     "延|异议|申[请诉]|宽限|缓|同意|不[批行服认予给]|驳|来不及|[不没]了$|不完|[那这][条个项]$|问题$"
 )

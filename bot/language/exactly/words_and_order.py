@@ -61,6 +61,7 @@ _ASKS_THEM = phrase(
     f"(?:(?<![^，。；：！ 了])(?P<has>[让叫喊]|并提醒)|(?<![申聘邀])请|(?<![^，。；：！ ])(?={SEVERAL}[^，。了]{{0,6}}(?:请(?!假)|[要带]|务必|记得|每人)))(?P<whom>{SEVERAL})(?!还?[没未]|[的里中])"
 )
 
+_AT_ANOTHERS_WORD = phrase(f"^{BY_NAME}(?:让|叫|要|安排)我来?(?=(?:通知|告诉|转告){_ONCE}?{SEVERAL})")
 _JUST_SAY = phrase("^[，： ]?(?:就说|内容是)")
 _THEY_FIRST = phrase(f"{_PAUSE}*({SEVERAL})")
 _NOBODY_KNOWN = "?"
@@ -133,6 +134,7 @@ def for_others(said: Said) -> ForOthers | None:
     lettered = _Lettered(said)
     called = _CALLS_THEM.match(lettered.text)
     text = lettered.text[called.end() :] if called else lettered.text
+    text = _AT_ANOTHERS_WORD.sub("", text)
     order, asked = _first_order(text), _ASKS_THEM.search(text)
     if order is not None and TELL_THEM_NOW.fullmatch(said.words):
         return None

@@ -21,6 +21,7 @@ _NTH = phrase(
     "(?:(?P<back>倒数)?第(?P<nth>[一二三四五1-5])|(?P<first>头一?)|(?P<last>最后一?)|那一?)"
     f"(?:个?{_WEEK}(?P<weekday>[一二三四五六日天])|个?(?P<working>工作日)|(?<!那)(?<!那一)(?P<day>天)(?!了)|[个次回](?=(?P<event>{EVENT})))"
 )
+_BACK_AT_WORK = phrase(f"过[了完]({HOLIDAY})节?(?:上班的?[头第]一天|[头第]一天上班)")
 _IN_A_YEAR = phrase("[去今明新开]年|年底")
 _ONLY_A_REMARK = phrase(
     f"上班|{EVENT}(?:了|，?我?(?:签到|[到来]了)|圆满|.*(?:[今明后]天|下{_WEEK}|[0-9][号日]))"
@@ -42,6 +43,7 @@ def mark_counted_days(text: str, marks: Marks) -> str:
     """Before their parts are taken for a month, a number and a weekday. Meetings are marked already."""
     if not _MAY_BE.search(text):
         return text
+    text = _BACK_AT_WORK.sub(r"\1后第一个工作日", text)
 
     def marked(found: re.Match[str]) -> str:
         if found["event"] and marks.value(found["event"]).event is not Event.FRIDAY_STUDY:
