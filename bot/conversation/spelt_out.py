@@ -40,6 +40,7 @@ from bot.language.context.last_but_one import MAY_COUNT_BACK, counted_back
 from bot.language.context.place_on_the_list import BY_ITS_PLACE, with_its_name
 from bot.language.context.replies import is_a_verdict_given
 from bot.language.context.subject import catchwords
+from bot.language.exactly.words_and_order import TELL_THEM_NOW
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.rulebook.question import may_be_for_what_waits
 from bot.language.slots.nudging import WORDS
@@ -125,7 +126,7 @@ def _to_what_goes_out(heard: Heard, listener: Listener, work: Work) -> Heard:
 
 
 def _as_it_was_offered(heard: Heard, listener: Listener, work: Work) -> Heard:
-    may_be = not heard.incoming.tap and suggested.TELL_THEM_NOW.fullmatch(clean(heard.text))
+    may_be = not heard.incoming.tap and TELL_THEM_NOW.fullmatch(clean(heard.text))
     is_taken = may_be and suggested.offers_to_tell_them(_shown_last(heard, work))
     return _as_if_said(suggested.TO_TELL_THEM if is_taken else "", heard, listener)
 

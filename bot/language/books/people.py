@@ -32,7 +32,7 @@ _GIVES_WAY = (
         f"把(?P<old>{_ROW})(?:的?名字)?[从在]?[^，。{NAME[1:-1]}]{{0,5}}(?:[去拿划删撤减剔][掉了除下]|移除|换)"
     ),
 )
-_STAYS = phrase(f"(?P<row>{_ROW})(?:没错|不[用]?[变动]|是对的|没问题|还在|保留|留着)")
+_STAYS = phrase(f"(?P<row>{_ROW})的?(?:没错|还是(?!{_ONE})|不[用]?[变动]|是对的|没问题|还在|保留|留着)")
 _THE_WHOLE_LIST = phrase(
     f"(?:人员|名单|参[加与训]的?人|参加的)(?:重新?[报说]一?[下遍]?|请?(?:更正|调整|[改换])[成为]?|应该?[是为]|实际上?[是为]?|是|为)?[：，]?(?={_ROW}(?![^，。]))"
     f"|(?:人员?|名单)(?:更正|调整|[改换])[成为](?={_ONE}[、和]?{_ONE})|为准[：，](?={_ONE})|[是有](?:{NUMBER}个?人?)[：，](?={_ONE})"
@@ -54,7 +54,7 @@ def those_on_it(said: Said, entry: BookEntry, *, is_in_hand: bool = False) -> tu
     stay = {name for one in _STAYS.finditer(said.text) for name in _names(said, one["row"])}
     named = [one for one in dict.fromkeys([*_names(said, said.text)]) if one in meant]
     left_out = (set(told.left_out) & meant) - stay
-    new = [one for one in named if one not in entry.people and one not in left_out]
+    new = [one for one in named if one not in entry.people and one not in left_out | stay]
     gives_way = {
         name for one in _GIVES_WAY for it in one.finditer(said.text) for name in _names(said, it["old"])
     }
@@ -88,4 +88,5 @@ def _names(said: Said, text: str) -> list[str]:
 def whose_it_is(said: Said) -> set[str]:
     """Of 是高翔，不是郑一帆 the one who is wrongly on record."""
     wrongly = {name for one in _NOT_HIS.findall(said.text) for name in _names(said, one)}
-    return wrongly or {one.name for one in said.known()}
+    stay = {name for one in _STAYS.finditer(said.text) for name in _names(said, one["row"])}
+    return wrongly or {one.name for one in said.known()} - stay

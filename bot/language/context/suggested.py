@@ -57,10 +57,6 @@ def star_suggested(shown: str) -> int | None:
 
 
 TO_TELL_THEM = "通知大家"
-TELL_THEM_NOW = phrase(
-    "(?:那|好的?，|行，)?(?:现在|那)就?(?:通知|发)(?:大家|他们|一下)?(?:吧(?:，(?:别人|大家|他们|免得|省得|不然|要不|怕)[^，。]{2,12})?)?[。！]?"
-)
-"""What follows is why, and no notice."""
 
 
 def offers_to_tell_them(shown: str) -> bool:

@@ -6,7 +6,6 @@ The rest is for them. It is never picked from the message: only what is known to
 import re
 from dataclasses import dataclass
 
-from bot.language.context.suggested import TELL_THEM_NOW
 from bot.language.exactly.addressees import joined_up, named_in
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.exactly.who_is_told import rows_at
@@ -61,6 +60,10 @@ _ASKS_THEM = phrase(
     f"(?:(?<![^，。；：！ 了])(?P<has>[让叫喊]|并提醒)|(?<![申聘邀])请|(?<![^，。；：！ ])(?={SEVERAL}[^，。了]{{0,6}}(?:请(?!假)|[要带]|务必|记得|每人)))(?P<whom>{SEVERAL})(?!还?[没未]|[的里中])"
 )
 
+TELL_THEM_NOW = phrase(
+    "(?:那|好的?，|行，)?(?:现在|那)就?(?:通知|发)(?:大家|他们|一下)?(?:吧(?:，(?:别人|大家|他们|免得|省得|不然|要不|怕)[^，。]{2,12})?)?[。！]?"
+)
+"""What follows is why, and no notice."""
 _AT_ANOTHERS_WORD = phrase(f"^{BY_NAME}(?:让|叫|要|安排)我来?(?=(?:通知|告诉|转告){_ONCE}?{SEVERAL})")
 _JUST_SAY = phrase("^[，： ]?(?:就说|内容是)")
 _THEY_FIRST = phrase(f"{_PAUSE}*({SEVERAL})")
