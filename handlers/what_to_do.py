@@ -157,5 +157,5 @@ def taking_back(message: Message, work: Work) -> Reply:
         return Reply(f"{own}更早的请找支部书记{whom.secretary(message)}更正。现在什么也没有改。")
     return Reply(
         f"{own}\n会记错了一处，直接说对的，如“12月2日的支委会实到是4人”。整场登错、登重了，由书记或副书记说“撤销12月2日的支委会”。\n"
-        "现在什么也没有改。"
+        "志愿服务、培训、谈话也这样说，如“12月5日的志愿服务漏了刘洋”。现在什么也没有改。"
     )

@@ -132,3 +132,13 @@ def test_who_looks_after_many_branches_is_told_of_which_he_hears() -> None:
         assert last.splitlines()[1].startswith("第十一党支部")
 
     in_a_court(run)
+
+
+def test_the_books_of_a_published_year_stay_as_they_are(monkeypatch: pytest.MonkeyPatch) -> None:
+    def run(work: Work) -> None:
+        court, tries = Court(work), ("撤销8月14日的志愿服务", "8月14日的志愿服务漏了赵磊")
+        assert all(one.startswith("【请确认】") for words in tries for one in court.answers("张华", [words]))
+        monkeypatch.setattr(type(work.ratings), "published", lambda _self, year: year == 2026 or None)
+        assert all("已经公布" in one for words in tries for one in court.answers("张华", [words]))
+
+    in_a_court(run)
