@@ -72,6 +72,8 @@ def _second_tries(message: Message, card: Pending | None, work: Work) -> list[Se
     is_fresh = _is_his_last(message, [one for one in standing if one.entry in meant], work)
     if pointing.is_of_another_day(said, meant[0]):
         return []
+    if not is_fresh and not pointing.is_pointed_at(said, meant[0]) and _has_just_logged_one(message, work):
+        return []  # 那4小时是志愿服务 is of that
     meant = [changes.of_whom(said, one) for one in meant]
     each = [changes.as_it_shall_be(said, one) for one in meant]
     if each[0] == meant[0] and not pointing.calls_it_wrong(said):
@@ -108,6 +110,10 @@ def _is_his_last(message: Message, meant: Sequence[Standing], work: Work) -> boo
     his = [one.entry for one in meant if not own.isdisjoint(one.facts)]
     answers = work.inbox.answers(str(message.address), message.at - records.REVOCABLE, LATEST) if his else []
     return any(all(not _is_its_receipt(answer.text, one) for answer, _ in answers) for one in his)
+
+
+def _has_just_logged_one(message: Message, work: Work) -> bool:
+    return work.own.last(message.sender.account, message.at - JUST) is not None
 
 
 def _make_ups_told_by_him(message: Message, said: Said, work: Work) -> list[OwnRecord]:

@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from bot.affairs import problems
 from bot.chat import Reply
-from bot.conversation import last_question
+from bot.conversation import last_question, waiting
 from bot.conversation.handling import together
 from bot.conversation.hearing import MustWrite
 from bot.conversation.router import Message
@@ -33,6 +33,7 @@ def answered(message: Message, usual: Callable[[], Reply], work: Work, *, may_wr
         last_question.remember(message.address, message.text, Understanding((asked,)), message.at, work)
         return together(message, [asked], work)
 
+    before = waiting.current(message, work)
     with work.savepoint(keep=False):
         meant = _told_of(tried(message, listed, work), work)
 
@@ -42,10 +43,10 @@ def answered(message: Message, usual: Callable[[], Reply], work: Work, *, may_wr
             return False
         if how_it_went.has_no_answer(shown) or how_it_went.only_guesses(shown) or first.is_refused:
             return True
-        told = _told_of(first, work)
+        told, asks_back = _told_of(first, work), waiting.current(message, work) not in (None, before)
         if by_their_state.says_more(said):
-            return bool(first.waits) or (bool(meant) and meant.isdisjoint(told))
-        return told != meant or bool(first.waits)
+            return asks_back or (bool(meant) and meant.isdisjoint(told))
+        return told != meant or asks_back
 
     return or_rather(message, usual, [SecondTry(is_needed, listed, lambda one: not one.is_refused)], work)
 

@@ -41,16 +41,16 @@ _IS_WRONG = phrase(f"{_WRONG}|少了人|改一?下$|更正一?下?$")
 _SAYS_SO = phrase(f"{_WRONG}|{_GOES}|{_OTHERWISE}")
 _ANOTHER_MATTER = phrase(
     "^[^，。：]{0,6}(?:通知(?!上|书)|提醒|转告|告诉|催)|[还另又]外?有?一[次场回条]|又[去做搞谈找跟和参]|第二[次场]|没[登记报][过呢]?(?=$|[，。：])"
-    "|补(?:登记?)?一(?!个)|漏[登记]?了?[。！]|帮[他她我][们俩]?[记登]|打算|准备|计划|不用[改动删撤]|没[有啥]?问题|怎么[改删撤办]|如何|问题|整改|自学|党费|[打评给扣].{0,4}分(?!钟)"
+    "|补(?:登记?)?一(?!个)|漏[登记]?了?[。！]|帮[他她我][们俩]?[记登]|打算|准备|计划|不用[改动删撤]|没[有啥]?问题|怎么[改删撤办]|能撤[销回]?吗|补录|如何|问题|整改|自学|党费|[打评给扣].{0,4}分(?!钟)"
 )
 _IS_WRONGLY_HIS = phrase(
     f"^(?=.*{NAME})(?!.*(?:催|提醒|通知|日期|时间|时长|内容)).*(?:[登记报]错|撤[销回掉了]|删|作废|其实还?没|改回)"
 )
 _WANTS_IT_DONE = phrase("把.{1,4}[加补添]上|[改调换][过回]来|(?:帮[我忙]|请|麻烦|给)[^，。？]{0,8}[改删撤加]")
-_OF_A_LEAVE = phrase(f"^[^{NAME[1:-1]}]*(?<![他她天])请[个过]?假|的假|事由|销假")
+_OF_A_LEAVE = phrase(f"^[^{NAME[1:-1]}]*(?<![他她天])请[个过]?假|的假|[那这]个假|事由|销假")
 _A_VERDICT = phrase("批准|同意|请假(?![了没])")
 _WHAT_STANDS = phrase("[和跟与找]谁|哪些|哪几[次条个天]|哪天|[记登]的是?(?:谁|什么|啥|几|多少)")
-_NOT_YET = phrase("没|未|差|[要该需能]|支部|缺|漏|算")
+_NOT_YET = phrase("下[次回周个]|没|未|差|[要该需能]|支部|缺|漏|算")
 _POINTS_AT = phrase(
     f"(?<![是改换挪调成为到])(?<!是在)(?P<time>{DAY}|{PERIOD})(?P<behind>{PART}?[的那这][^，。；]*|[^，。；]*)"
 )
@@ -187,15 +187,16 @@ def meant(said: Said, entries: Sequence[BookEntry]) -> list[BookEntry]:
 
 def is_of_another_day(said: Said, entry: BookEntry) -> bool:
     """今早他俩志愿服务1小时，我没去 is a new report."""
-    return said.has(_NO_NEW_DAY) and not is_pointed_at(said, entry)
+    return said.has(_NO_NEW_DAY) and not is_pointed_at(said, entry) and not _AS_A_RECORD.search(said.words)
 
 
 def is_pointed_at(said: Said, entry: BookEntry) -> bool:
-    """As a record, by its time or by its topic; and not only by its kind and people, as a new report would."""
+    """By its time, by its topic, or as a record of somebody on it; and not only by its kind."""
     times = _NO_NEW_DAY.findall(said.text) + [one["time"] for one in _pointers(said)]
+    is_his = not whose_it_is(said).isdisjoint(entry.people) and _AS_A_RECORD.search(said.words) is not None
     return (
         any(_covers(said, one, entry.on) for one in times)
-        or _AS_A_RECORD.search(said.words) is not None
+        or (is_his and (not times or entry.book in ONLY_STRUCK_OUT))
         or (not times and _shares_its_topic(said.words, entry.topic))
     )
 
