@@ -18,20 +18,24 @@ from benchmarks.plainly import YES, Court, report
 from benchmarks.reading import UNSEEN
 from bot.affairs import book_entries
 from bot.domain.activity import Talk, Training
-from bot.domain.book_entry import Book, BookEntry
+from bot.domain.book_entry import BookEntry, WhichBook
 from bot.domain.ledger import Service, ServiceKind
 from bot.store import Work
 
 SECRETARY, LATER = "张华", timedelta(days=4)
 ENTRIES = {
     "A": BookEntry(
-        Book.VOLUNTEERING, date(2026, 12, 5), ("李娜", "王芳", "陈立", "孙涛"), Decimal(2), "社区普法宣传"
+        WhichBook.VOLUNTEERING,
+        date(2026, 12, 5),
+        ("李娜", "王芳", "陈立", "孙涛"),
+        Decimal(2),
+        "社区普法宣传",
     ),
-    "B": BookEntry(Book.TRAINING, date(2026, 12, 8), ("孙涛", "张明"), Decimal(8), "省高院执行业务培训"),
-    "C": BookEntry(Book.TALK, date(2026, 12, 9), ("高翔",), speakers=("张华",)),
-    "D": BookEntry(Book.TALK, date(2026, 12, 10), ("祁佳",), speakers=("李娜",)),
-    "E": BookEntry(Book.PAIRED_BUILDING, date(2026, 12, 2), ("张华", "李强"), Decimal(3), "江边社区"),
-    "F": BookEntry(Book.MICRO_LECTURE, date(2026, 12, 4), ("王芳",)),
+    "B": BookEntry(WhichBook.TRAINING, date(2026, 12, 8), ("孙涛", "张明"), Decimal(8), "省高院执行业务培训"),
+    "C": BookEntry(WhichBook.TALK, date(2026, 12, 9), ("高翔",), speakers=("张华",)),
+    "D": BookEntry(WhichBook.TALK, date(2026, 12, 10), ("祁佳",), speakers=("李娜",)),
+    "E": BookEntry(WhichBook.PAIRED_BUILDING, date(2026, 12, 2), ("张华", "李强"), Decimal(3), "江边社区"),
+    "F": BookEntry(WhichBook.MICRO_LECTURE, date(2026, 12, 4), ("王芳",)),
 }
 _WHO_MAY = ("整条撤销由支部书记或副书记办理", "由谈话人本人更正")
 
@@ -49,9 +53,9 @@ def _enter(work: Work) -> None:
     branch = roster.named(SECRETARY)[0].branch
     work.at -= LATER
     for one in ENTRIES.values():
-        if one.book is Book.TALK:
+        if one.book is WhichBook.TALK:
             work.studies.add_talk(Talk(branch, one.on, one.speakers, one.people))
-        elif one.book is Book.TRAINING:
+        elif one.book is WhichBook.TRAINING:
             for name in one.people:
                 account = roster.named(name)[0].account
                 work.studies.add_training(Training(account, one.on, one.topic, one.hours or Decimal()))

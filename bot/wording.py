@@ -12,7 +12,7 @@ from datetime import date, datetime
 from decimal import Decimal
 
 from bot.domain.activity import EVENT_NAMES, THERE, Activity, Attendance, Event, Leave, Presence, Reason
-from bot.domain.book_entry import BOOK_NAMES, Book, BookEntry
+from bot.domain.book_entry import BOOK_NAMES, BookEntry, WhichBook
 from bot.domain.ledger import Service
 from bot.domain.measures.outcome import Advice, periods
 from bot.domain.people import Person
@@ -307,7 +307,7 @@ def by_the_standard(year: int) -> str:
 
 def book_entry(entry: BookEntry) -> str:
     """12月5日志愿服务（李娜、王芳，2小时，社区普法）"""
-    unit = "学时" if entry.book is Book.TRAINING else "小时"
+    unit = "学时" if entry.book is WhichBook.TRAINING else "小时"
     who = "与".join(map(listed, filter(None, (entry.speakers, entry.people))))
     told = "，".join(filter(None, (who, f"{number(entry.hours)}{unit}" if entry.hours else "", entry.topic)))
     return f"{day(entry.on)}{BOOK_NAMES[entry.book]}{f'（{told}）' * bool(told)}"

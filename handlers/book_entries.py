@@ -4,12 +4,12 @@ from dataclasses import replace
 
 from bot import wording
 from bot.affairs import book_entries
-from bot.affairs.book_entries import Standing
+from bot.affairs.book_entries import Booked
 from bot.chat import Reply
 from bot.conversation.book_entry import BOOK_ENTRY, NOW, PUT_RIGHT, WAS
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
-from bot.domain.book_entry import BOOK_NAMES, ONLY_STRUCK_OUT, Book, BookEntry
+from bot.domain.book_entry import BOOK_NAMES, ONLY_STRUCK_OUT, BookEntry, WhichBook
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -65,7 +65,7 @@ def put_right(message: Message, work: Work) -> Reply | Proposal | Question:
 )
 def strike_out(message: Message, work: Work) -> Reply | Proposal:
     by = message.sender
-    named = message.slots[WAS]["people"] if message.slots[WAS]["book"] == Book.MAKE_UP else ()
+    named = message.slots[WAS]["people"] if message.slots[WAS]["book"] == WhichBook.MAKE_UP else ()
     was = _meant(message, book_entries.within_reach(work, by, message.today, named), work)
     if isinstance(was, Reply):
         return was
@@ -83,7 +83,7 @@ def strike_out(message: Message, work: Work) -> Reply | Proposal:
     return Proposal(f"撤销{_title(was.entry)}", _facts(was.entry), message.slots, note)
 
 
-def _meant(message: Message, standing: list[Standing], work: Work) -> Standing | Reply:
+def _meant(message: Message, standing: list[Booked], work: Work) -> Booked | Reply:
     shown = BookEntry.of(message.slots[WAS])
     found = book_entries.as_shown(standing, shown)
     if found is None:
@@ -111,9 +111,9 @@ def _how_to_strike_out(entry: BookEntry) -> str:
 
 
 def _facts(entry: BookEntry) -> tuple[tuple[str, str], ...]:
-    people = {Book.TALK: "谈话对象", Book.MICRO_LECTURE: "主讲人"}.get(entry.book, "参加人")
+    people = {WhichBook.TALK: "谈话对象", WhichBook.MICRO_LECTURE: "主讲人"}.get(entry.book, "参加人")
     people = "名单" if entry.book in ONLY_STRUCK_OUT else people
-    is_a_class = entry.book is Book.TRAINING
+    is_a_class = entry.book is WhichBook.TRAINING
     hours = f"{wording.number(entry.hours)}{'' if is_a_class else '小时'}" if entry.hours else ""
     facts = (
         ("谈话人", wording.listed(entry.speakers)),

@@ -16,7 +16,7 @@ from bot.affairs.house import House
 from bot.affairs.nudges import Nudge
 from bot.domain import permissions
 from bot.domain.activity import Presence, Talk, Training
-from bot.domain.book_entry import BOOK_NAMES, OF_EACH, PLEDGES, Book, BookEntry
+from bot.domain.book_entry import BOOK_NAMES, OF_EACH, PLEDGES, BookEntry, WhichBook
 from bot.domain.ledger import Pledge, Service
 from bot.domain.people import Person
 from bot.domain.refusal import DayAhead, NotAllowed
@@ -29,26 +29,26 @@ Fact = Service | Training | Talk | Pledge | OwnRecord
 
 
 @dataclass(frozen=True, slots=True)
-class Standing:
+class Booked:
     """An entry, and the records that it is made of: a training has one for each person."""
 
     entry: BookEntry
     facts: tuple[Fact, ...]
 
 
-def within_reach(work: Work, by: Person, today: date, made_up_by: Sequence[str] = ()) -> list[Standing]:
+def within_reach(work: Work, by: Person, today: date, made_up_by: Sequence[str] = ()) -> list[Booked]:
     """What he may see of this year and the last, the newest first; of make-ups only those of some people."""
     first, branch = date(today.year - 1, 1, 1), by.branch_on(today)
     if branch is None:
         return []
     reads_talks = permissions.may_read_talks(by, branch, today)
     found = [
-        Standing(BookEntry(Book.TALK, one.on, one.partners, speakers=one.speakers), (one,))
+        Booked(BookEntry(WhichBook.TALK, one.on, one.partners, speakers=one.speakers), (one,))
         for one in work.studies.talks(branch, first, today)
         if reads_talks or by.name in one.speakers
     ]
     found += [
-        Standing(BookEntry(Book(one.kind), one.on, one.participants, one.hours, one.topic), (one,))
+        Booked(BookEntry(WhichBook(one.kind), one.on, one.participants, one.hours, one.topic), (one,))
         for one in work.ledger.of_branch(Service, branch)
         if one.on >= first
     ]
@@ -64,29 +64,29 @@ def within_reach(work: Work, by: Person, today: date, made_up_by: Sequence[str] 
     return sorted(found, key=lambda one: one.entry.on)[::-1]
 
 
-def _classes(trainings: Sequence[Training], work: Work) -> list[Standing]:
+def _classes(trainings: Sequence[Training], work: Work) -> list[Booked]:
     classes = defaultdict[BookEntry, dict[str, Training]](dict)
     for one in trainings:
         if (person := work.people.roster().person(one.account)) is not None:
-            classes[BookEntry(Book.TRAINING, one.on, (), one.hours, one.title)][person.name] = one
-    return [Standing(replace(it, people=tuple(each)), tuple(each.values())) for it, each in classes.items()]
+            classes[BookEntry(WhichBook.TRAINING, one.on, (), one.hours, one.title)][person.name] = one
+    return [Booked(replace(it, people=tuple(each)), tuple(each.values())) for it, each in classes.items()]
 
 
-def _pledges(work: Work, branch: str, first: date, today: date) -> list[Standing]:
+def _pledges(work: Work, branch: str, first: date, today: date) -> list[Booked]:
     names = {one.account: one.name for one in work.people.roster().members(branch, today)}
     days = defaultdict[BookEntry, dict[str, Pledge]](dict)
     for one in work.ledger.of_people(Pledge, names):
         for book in sorted(PLEDGES):
             for on in (day for day in getattr(one, book.value) if day >= first):
                 days[BookEntry(book, on, ())][names[one.account]] = one
-    return [Standing(replace(it, people=tuple(each)), tuple(each.values())) for it, each in days.items()]
+    return [Booked(replace(it, people=tuple(each)), tuple(each.values())) for it, each in days.items()]
 
 
-def _make_ups(work: Work, person: Person, first: date, today: date) -> list[Standing]:
+def _make_ups(work: Work, person: Person, first: date, today: date) -> list[Booked]:
     told = {one.make_up_for: one for one in work.studies.entries(person.account, first, today)}
     return [
-        Standing(
-            BookEntry(Book.MAKE_UP, session.held_on, (person.name,)),
+        Booked(
+            BookEntry(WhichBook.MAKE_UP, session.held_on, (person.name,)),
             (OwnRecord("attendance", mark.id, work.at, session, mark, study=told.get(session.held_on)),),
         )
         for session, mark in work.records.attended(person.account, first, today)
@@ -94,7 +94,7 @@ def _make_ups(work: Work, person: Person, first: date, today: date) -> list[Stan
     ]
 
 
-def as_shown(standing: Sequence[Standing], shown: BookEntry) -> Standing | None:
+def as_shown(standing: Sequence[Booked], shown: BookEntry) -> Booked | None:
     """Of a class or a day of pledges also some of its people. None where it has been changed since."""
     for one in standing:
         if one.entry == shown:
@@ -102,11 +102,11 @@ def as_shown(standing: Sequence[Standing], shown: BookEntry) -> Standing | None:
         is_of_that_class = shown.book in OF_EACH and replace(one.entry, people=shown.people) == shown
         if is_of_that_class and set(shown.people) < set(one.entry.people):
             theirs = dict(zip(one.entry.people, one.facts, strict=True))
-            return Standing(shown, tuple(theirs[name] for name in shown.people))
+            return Booked(shown, tuple(theirs[name] for name in shown.people))
     return None
 
 
-def strike_out(work: Work, house: House, by: Person, was: Standing, at: datetime) -> None:
+def strike_out(work: Work, house: House, by: Person, was: Booked, at: datetime) -> None:
     """Raises NotAllowed."""
     if not permissions.may_strike_out(by, by.branch, at.date()):
         raise NotAllowed("支部书记或副书记")
@@ -114,7 +114,7 @@ def strike_out(work: Work, house: House, by: Person, was: Standing, at: datetime
     _tell(work, house, by, was.entry, was.entry.speakers or was.entry.people, at)
 
 
-def put_right(work: Work, house: House, by: Person, was: Standing, now: BookEntry, at: datetime) -> None:
+def put_right(work: Work, house: House, by: Person, was: Booked, now: BookEntry, at: datetime) -> None:
     """Raises DayAhead, NotAllowed."""
     if now.on > at.date():
         raise DayAhead(now.on)
@@ -140,7 +140,7 @@ def put_right(work: Work, house: House, by: Person, was: Standing, now: BookEntr
     _tell(work, house, by, was.entry, [one for one in was.entry.people if one not in now.people], at)
 
 
-def _with_other_trainings(work: Work, by: Person, was: Standing, one: Training, now: BookEntry) -> None:
+def _with_other_trainings(work: Work, by: Person, was: Booked, one: Training, now: BookEntry) -> None:
     """Whose record stays as it is keeps it."""
     theirs = dict(zip(was.entry.people, was.facts, strict=True))
     is_the_same_class = (now.on, now.topic) == (was.entry.on, was.entry.topic)
@@ -158,7 +158,7 @@ def _with_other_trainings(work: Work, by: Person, was: Standing, one: Training, 
     save_trainings(work, wanted)
 
 
-def in_its_way(standing: Sequence[Standing], was: Standing, now: BookEntry) -> BookEntry | None:
+def in_its_way(standing: Sequence[Booked], was: Booked, now: BookEntry) -> BookEntry | None:
     """The other entry that this one would overwrite, as it has its book, day and topic."""
     alike = (
         one.entry
@@ -166,7 +166,7 @@ def in_its_way(standing: Sequence[Standing], was: Standing, now: BookEntry) -> B
         if was.facts[0] not in one.facts
         and (one.entry.book, one.entry.on, one.entry.topic) == (now.book, now.on, now.topic)
     )
-    is_of_each = now.book in (Book.TRAINING, Book.TALK)
+    is_of_each = now.book in (WhichBook.TRAINING, WhichBook.TALK)
     return next(
         (
             one

@@ -6,7 +6,7 @@ from functools import partial
 
 from bot import wording
 from bot.affairs import book_entries, records
-from bot.affairs.book_entries import Standing
+from bot.affairs.book_entries import Booked
 from bot.chat import Reply
 from bot.conversation import waiting
 from bot.conversation.completing import INSTEAD
@@ -21,7 +21,7 @@ from bot.conversation.second_try import SecondTry, Tried, or_rather
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.talk_again import WAS_ON
 from bot.domain import permissions
-from bot.domain.book_entry import ONLY_STRUCK_OUT, Book, BookEntry
+from bot.domain.book_entry import ONLY_STRUCK_OUT, BookEntry, WhichBook
 from bot.language.books import changes, people, pointing
 from bot.language.context import how_it_went
 from bot.language.intents import PEOPLE, Asked, Choice, Intent, Reading, Understanding
@@ -60,12 +60,15 @@ def _second_tries(message: Message, card: Pending | None, work: Work) -> list[Se
         return more
     if pointing.asks_what_stands(said):
         return _what_stands(message, said, work)
-    if not pointing.may_put_one_right(said) or _is_of_its_card(said, card):
-        return []
-    named = [one.name for one in said.known()] if Book.MAKE_UP in pointing.kinds_named(said.words) else []
-    if named and len(own := _make_ups_told_by_him(message, said, work)) == 1:
+    may_be = pointing.may_put_one_right(said) and not _is_of_its_card(said, card)
+    return _of_the_one_meant(message, said, work) if may_be else []
+
+
+def _of_the_one_meant(message: Message, said: Said, work: Work) -> list[SecondTry]:
+    named = sorted(people.whose_it_is(said)) if WhichBook.MAKE_UP in pointing.kinds_named(said.words) else []
+    if named and len(own := _make_ups_told_by_him(message, named, work)) == 1:
         return [SecondTry(_shows_no_card, partial(together, message, [taking_back(own)], work))]
-    standing = book_entries.within_reach(work, message.sender, message.today, list(dict.fromkeys(named)))
+    standing = book_entries.within_reach(work, message.sender, message.today, named)
     meant = pointing.meant(said, [one.entry for one in standing])[:CHOICES]
     if not meant:
         return _none_of_them(said, standing) if _keeps_books(message) else []
@@ -79,19 +82,22 @@ def _second_tries(message: Message, card: Pending | None, work: Work) -> list[Se
     if each[0] == meant[0] and not pointing.calls_it_wrong(said):
         return []
     is_needed = partial(_is_needed, meant[0], each[0], says_so=pointing.puts_right(said), is_fresh=is_fresh)
-    if not (meant[0].speakers or meant[0].book is Book.MAKE_UP or _keeps_books(message)):
-        if each[0] == replace(meant[0], people=(*meant[0].people, message.sender.name)):
-            return [
-                SecondTry(_has_done_nothing, partial(together, message, [_he_too(message, meant[0])], work))
-            ]
-        is_his = not is_fresh and message.sender.name in meant[0].people
-        return _to_his_secretary(message, meant[0], is_needed, work) if is_his else []
+    if meant[0].speakers or meant[0].book is WhichBook.MAKE_UP or _keeps_books(message):
+        return [
+            SecondTry(is_needed, partial(as_it_is_read, message, _which(meant, each), work), _writes_nothing)
+        ]
+    if each[0] == replace(meant[0], people=(*meant[0].people, message.sender.name)):
+        return [SecondTry(_has_done_nothing, partial(together, message, [_he_too(message, meant[0])], work))]
+    is_his = not is_fresh and message.sender.name in meant[0].people
+    return _to_his_secretary(message, meant[0], is_needed, work) if is_his else []
+
+
+def _which(meant: Sequence[BookEntry], each: Sequence[BookEntry | None]) -> Understanding:
     readings = list(map(_reading, meant, each))
-    choices = tuple(
+    choices = (
         Choice(wording.book_entry(one), readings=(its,)) for one, its in zip(meant, readings, strict=True)
     )
-    found = Understanding((readings[0],), Asked("请问是哪一条？", choices) if meant[1:] else None)
-    return [SecondTry(is_needed, partial(as_it_is_read, message, found, work), _writes_nothing)]
+    return Understanding((readings[0],), Asked("请问是哪一条？", tuple(choices)) if meant[1:] else None)
 
 
 def _is_of_its_card(said: Said, card: Pending | None) -> bool:
@@ -100,7 +106,7 @@ def _is_of_its_card(said: Said, card: Pending | None) -> bool:
     return not kinds.isdisjoint((Intent.LOG_ACTIVITY, Intent.LOG_TALK)) and not pointing.has_its_own_day(said)
 
 
-def _is_his_last(message: Message, meant: Sequence[Standing], work: Work) -> bool:
+def _is_his_last(message: Message, meant: Sequence[Booked], work: Work) -> bool:
     """He has logged it within a day; to have put it right is another thing."""
     own = {
         fact
@@ -116,9 +122,13 @@ def _has_just_logged_one(message: Message, work: Work) -> bool:
     return work.own.last(message.sender.account, message.at - JUST) is not None
 
 
-def _make_ups_told_by_him(message: Message, said: Said, work: Work) -> list[OwnRecord]:
-    """Within a day, and of the one who is wrongly on record."""
-    whose = {one.account for one in said.known() if one.name in people.whose_it_is(said)}
+def _make_ups_told_by_him(message: Message, names: Sequence[str], work: Work) -> list[OwnRecord]:
+    """Within a day."""
+    whose = {
+        one.account
+        for one in message.roster.members(message.sender.branch, message.today)
+        if one.name in names
+    }
     own = records.of_his_own(work, message.sender, message.at)
     return [one for one in own if one.study and one.study.make_up_for and one.study.account in whose]
 
@@ -130,7 +140,11 @@ def _is_its_receipt(shown: str, entry: BookEntry) -> bool:
 def _is_needed(was: BookEntry, now: BookEntry | None, usual: Tried, *, says_so: bool, is_fresh: bool) -> bool:
     """What he has logged himself within a day he takes back, and puts right, in the usual way."""
     intents = {one.intent for one in usual.waits}
-    is_of_its_hours = was.book is Book.TRAINING and now is not None and replace(now, hours=was.hours) == was
+    if usual.reply.document is not None:
+        return False  # 去掉志愿服务, of a sheet
+    is_of_its_hours = (
+        was.book is WhichBook.TRAINING and now is not None and replace(now, hours=was.hours) == was
+    )
     if is_of_its_hours and any(
         one.slots.get("date") == str(was.on) and set(one.slots.get(PEOPLE, ())) == set(was.people)
         for one in usual.waits
@@ -138,11 +152,10 @@ def _is_needed(was: BookEntry, now: BookEntry | None, usual: Tried, *, says_so: 
         return False  # a class that is logged again takes its own place
     if not says_so:
         return (usual.is_poor and intents <= _NO_NEW_ENTRY) or Intent.AMEND in intents
-    has_its_way = (
-        usual.wrote
-        or Intent.REVOKE in intents
-        or any(one.slots.keys() & {INSTEAD, WAS_ON} for one in usual.waits)
-    )
+    instead = [one for one in usual.waits if one.slots.keys() & {INSTEAD, WAS_ON}]
+    is_of_strangers = any(set(one.slots.get(PEOPLE, was.people)).isdisjoint(was.people) for one in instead)
+    is_of_strangers = is_of_strangers and now is not None and now.people == was.people
+    has_its_way = usual.wrote or Intent.REVOKE in intents or (instead and not is_of_strangers)
     return not (is_fresh and has_its_way)
 
 
@@ -187,7 +200,7 @@ def _one_more_change(
     now = changes.as_it_shall_be(said, so_far, is_in_hand=True)
     if now is None and not changes.strikes_all_of_it(said, is_asked=card is not None and not card.shown):
         # to a card it is a no; and of the new records of a class or a talk, 撤销 would leave nothing
-        is_new = card is None and was.book in (Book.TRAINING, Book.TALK)
+        is_new = card is None and was.book in (WhichBook.TRAINING, WhichBook.TALK)
         return [SecondTry(_is_of_nothing_else, lambda: Reply(_NOT_UNDONE), _writes_nothing)] * is_new
     is_said_again = card is not None and pointing.kinds_named(said.words) and pointing.puts_right(said)
     if now == so_far and not is_said_again:
@@ -244,7 +257,7 @@ def _to_his_secretary(
     return [SecondTry(is_needed, answer)]
 
 
-def _none_of_them(said: Said, standing: Sequence[Standing]) -> list[SecondTry]:
+def _none_of_them(said: Said, standing: Sequence[Booked]) -> list[SecondTry]:
     """He is shown what there is of that kind."""
     books = pointing.kinds_named(said.words)
     there = [wording.book_entry(one.entry) for one in standing if one.entry.book in books][:CHOICES]

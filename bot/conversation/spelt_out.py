@@ -26,6 +26,7 @@ from bot.language.context import (
     exempt,
     its_end,
     near_it,
+    on_site,
     second_thought,
     suggested,
     the_next_problem,
@@ -77,6 +78,7 @@ def spelt_out(heard: Heard, listener: Listener, work: Work) -> Heard:
         _with_its_fields,
         _with_its_labels,
         _with_its_branch,
+        _branch_by_branch,
         _by_its_place,
         _of_the_next_problem,
         _with_its_day,
@@ -320,6 +322,11 @@ def _with_its_branch(heard: Heard, listener: Listener, work: Work) -> Heard:
     said = listener.reader(heard.roster).marked(heard.typed, by, incoming.at)
     words = catchwords.of_that_branch(said, last) if last else ""
     return _as_if_said(words, heard, listener)
+
+
+def _branch_by_branch(heard: Heard, listener: Listener, _work: Work) -> Heard:
+    inspects = heard.speaker is not None and heard.speaker.roles and not heard.incoming.tap
+    return _as_if_said(on_site.each_with_its_fault(clean(heard.text)) if inspects else "", heard, listener)
 
 
 def _by_its_place(heard: Heard, listener: Listener, work: Work) -> Heard:

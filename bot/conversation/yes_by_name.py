@@ -36,7 +36,7 @@ def in_a_word(heard: Heard, listener: Listener, work: Work) -> str:
         partial(reader.closely, speaker=by, at=incoming.at),
     )
     is_before_him = shown.is_in_sight and incoming.at - card.asked_at <= waiting.JUST
-    if shown.is_in_sight and no_by_name.is_one(said.words, shown):
+    if no_by_name.is_one(said.words, shown):
         return NO
     if incoming.at - card.asked_at <= waiting.JUST and echo.is_one(
         said.words, shown, names=bool(said.known())

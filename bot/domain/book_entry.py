@@ -8,7 +8,7 @@ from enum import StrEnum
 from typing import Any, Self
 
 
-class Book(StrEnum):
+class WhichBook(StrEnum):
     """The first three have the codes of `ServiceKind`, the last three those of `PledgeStep`."""
 
     VOLUNTEERING = "volunteering"
@@ -22,21 +22,21 @@ class Book(StrEnum):
     REVIEWED = "reviewed"
 
 
-BOOK_NAMES: dict[Book, str] = {
-    Book.VOLUNTEERING: "志愿服务",
-    Book.PAIRED_BUILDING: "结对共建",
-    Book.MICRO_LECTURE: "微党课",
-    Book.TRAINING: "培训",
-    Book.TALK: "谈心谈话",
-    Book.MAKE_UP: "周五学习的补学",
-    Book.PLEDGED: "承诺",
-    Book.PROGRESS: "践诺",
-    Book.REVIEWED: "评诺",
+BOOK_NAMES: dict[WhichBook, str] = {
+    WhichBook.VOLUNTEERING: "志愿服务",
+    WhichBook.PAIRED_BUILDING: "结对共建",
+    WhichBook.MICRO_LECTURE: "微党课",
+    WhichBook.TRAINING: "培训",
+    WhichBook.TALK: "谈心谈话",
+    WhichBook.MAKE_UP: "周五学习的补学",
+    WhichBook.PLEDGED: "承诺",
+    WhichBook.PROGRESS: "践诺",
+    WhichBook.REVIEWED: "评诺",
 }
-PLEDGES = frozenset({Book.PLEDGED, Book.PROGRESS, Book.REVIEWED})
-ONLY_STRUCK_OUT = PLEDGES | {Book.MAKE_UP}
+PLEDGES = frozenset({WhichBook.PLEDGED, WhichBook.PROGRESS, WhichBook.REVIEWED})
+ONLY_STRUCK_OUT = PLEDGES | {WhichBook.MAKE_UP}
 """They say no more than who and when: a wrong one is struck out, and the right one logged."""
-OF_EACH = PLEDGES | {Book.TRAINING}
+OF_EACH = PLEDGES | {WhichBook.TRAINING}
 """Each of its people has a record of his own, so an entry may be taken for some of them."""
 
 
@@ -47,7 +47,7 @@ class BookEntry:
     A make-up is `on` the day that was missed.
     """
 
-    book: Book
+    book: WhichBook
     on: date
     people: tuple[str, ...]
     hours: Decimal | None = None
@@ -69,4 +69,4 @@ class BookEntry:
     def of(cls, kept: Mapping[str, Any]) -> Self:
         hours = None if kept["hours"] is None else Decimal(kept["hours"])
         on, people = date.fromisoformat(kept["on"]), tuple(kept["people"])
-        return cls(Book(kept["book"]), on, people, hours, kept["topic"], tuple(kept["speakers"]))
+        return cls(WhichBook(kept["book"]), on, people, hours, kept["topic"], tuple(kept["speakers"]))

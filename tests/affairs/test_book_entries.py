@@ -9,7 +9,7 @@ import pytest
 from bot.affairs import activities, book_entries
 from bot.affairs.house import House
 from bot.domain.activity import Training
-from bot.domain.book_entry import Book, BookEntry
+from bot.domain.book_entry import BookEntry, WhichBook
 from bot.domain.ledger import PledgeStep, Service, ServiceKind
 from bot.domain.people import Office, Person
 from bot.domain.refusal import DayAhead, NotAllowed
@@ -24,10 +24,10 @@ ORGANISER = next(one for one in PEOPLE if Office.ORGANISATION_MEMBER in one.offi
 TODAY, BOTH = make.NOON.date(), (MEMBER.name, OTHER.name)
 DAY, HOUSE = TODAY - timedelta(days=9), House(shipped_standard(), load_calendar())
 
-SERVICE = BookEntry(Book.VOLUNTEERING, DAY, BOTH, Decimal(2), "社区")
-CLASS = BookEntry(Book.TRAINING, DAY, BOTH, Decimal(8), "党校")
-TALK = BookEntry(Book.TALK, DAY, (MEMBER.name,), speakers=(ORGANISER.name,))
-PLEDGES = BookEntry(Book.PROGRESS, DAY, BOTH)
+SERVICE = BookEntry(WhichBook.VOLUNTEERING, DAY, BOTH, Decimal(2), "社区")
+CLASS = BookEntry(WhichBook.TRAINING, DAY, BOTH, Decimal(8), "党校")
+TALK = BookEntry(WhichBook.TALK, DAY, (MEMBER.name,), speakers=(ORGANISER.name,))
+PLEDGES = BookEntry(WhichBook.PROGRESS, DAY, BOTH)
 
 
 @pytest.fixture
@@ -111,4 +111,6 @@ def test_no_service_is_moved_onto_another(books: Store) -> None:
         assert book_entries.in_its_way(standing, was, replace(SERVICE, hours=Decimal(3))) is None
         return book_entries.in_its_way(standing, was, replace(SERVICE, on=TODAY))
 
-    assert books.run_now(in_its_way) == BookEntry(Book.VOLUNTEERING, TODAY, (SECRETARY.name,), topic="社区")
+    assert books.run_now(in_its_way) == BookEntry(
+        WhichBook.VOLUNTEERING, TODAY, (SECRETARY.name,), topic="社区"
+    )

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 
-from bot.domain.book_entry import BOOK_NAMES, ONLY_STRUCK_OUT, Book, BookEntry
+from bot.domain.book_entry import BOOK_NAMES, ONLY_STRUCK_OUT, BookEntry, WhichBook
 from bot.language.books.people import struck_off, those_on_it, whose_it_is
 from bot.language.books.pointing import strikes_out
 from bot.language.marking.days import Day, Tense
@@ -30,7 +30,7 @@ _SO_MANY_HOURS = phrase(
 )
 _WAS_NOT_DONE = phrase("[没未]有?(?:[跟和找].{1,4})?(?:谈|聊|去|讲|参加)")
 _TITLED = phrase(
-    "(?:主题|内容|名称|题目|班次|班名)(?:[^，。]{0,7}，)?[^，。]{0,6}?(?:[改换][成为]|更正为|应[该当]?[是为]|(?<!不)是|叫|写(?![错的得成])上?|：)：?(?P<new>[^，。；？]+)"
+    "(?:主题|内容|名称|题目|班次|班名|(?<=训)的?名字)(?:[^，。]{0,14}，)?[^，。]{0,6}?(?:[改换][成为]|更正为|应[该当]?[是为]|(?<!不)是|叫|写(?![错的得成])上?|：)：?(?P<new>[^，。；？]+)"
 )
 _ONE_FOR_ANOTHER = (
     phrase("不是(?P<old>[^，。；]+?)[，]?而?(?:应该)?是(?P<new>[^，。；]+)"),
@@ -55,7 +55,7 @@ def as_it_shall_be(said: Said, entry: BookEntry, *, is_in_hand: bool = False) ->
             return None
         people = entry.people
     now = replace(entry, people=people, on=_day(said, entry, is_in_hand=is_in_hand) or entry.on)
-    if entry.book is Book.TALK:
+    if entry.book is WhichBook.TALK:
         return now
     return replace(now, hours=_hours(said, entry) or entry.hours, topic=_topic(said, entry) or entry.topic)
 
@@ -66,7 +66,7 @@ def of_whom(said: Said, entry: BookEntry) -> BookEntry:
     his = tuple(one for one in entry.people if one in named)
     if entry.book in ONLY_STRUCK_OUT:
         return replace(entry, people=his)
-    is_of_some = entry.book is Book.TRAINING and his and not re.search("[他她]们|等|都", said.words)
+    is_of_some = entry.book is WhichBook.TRAINING and his and not re.search("[他她]们|等|都", said.words)
     is_of_some = is_of_some and now is not None and now.people == entry.people and now.hours != entry.hours
     return replace(entry, people=his) if is_of_some else entry
 

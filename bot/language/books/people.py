@@ -2,7 +2,7 @@
 
 import re
 
-from bot.domain.book_entry import Book, BookEntry
+from bot.domain.book_entry import BookEntry, WhichBook
 from bot.language.cards.company import company
 from bot.language.marking.marks import NAME, NUMBER
 from bot.language.marking.said import Said
@@ -60,7 +60,7 @@ def those_on_it(said: Said, entry: BookEntry, *, is_in_hand: bool = False) -> tu
     }
     left_out |= (gives_way & meant) - stay if new or "把" in said.words else set()
     new = [one for one in new if one not in gives_way]
-    is_of_one = entry.book in (Book.TALK, Book.MICRO_LECTURE) and len(entry.people) == 1
+    is_of_one = entry.book in (WhichBook.TALK, WhichBook.MICRO_LECTURE) and len(entry.people) == 1
     if is_of_one and new and not _ONE_MORE.search(said.words):
         return tuple(new)
     is_a_bare_list = is_in_hand and re.fullmatch(f"是?{_ONE}[、和]?{_ROW}[。]?", said.text) is not None

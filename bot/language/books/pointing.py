@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from datetime import date, timedelta
 
-from bot.domain.book_entry import ONLY_STRUCK_OUT, Book, BookEntry
+from bot.domain.book_entry import ONLY_STRUCK_OUT, BookEntry, WhichBook
 from bot.language.books.people import whose_it_is
 from bot.language.marking.days import Day, Tense
 from bot.language.marking.items import as_days
@@ -16,15 +16,15 @@ LONGEST = 90
 NEAR = timedelta(days=31)
 """An entry that is called only by its kind is no older."""
 _CALLED = {
-    Book.VOLUNTEERING: phrase("志愿|普法|义工"),
-    Book.PAIRED_BUILDING: phrase("共建|结对"),
-    Book.MICRO_LECTURE: phrase("微党课"),
-    Book.TRAINING: phrase("培训"),
-    Book.MAKE_UP: phrase("补[学课]"),
-    Book.PLEDGED: phrase("承诺"),
-    Book.PROGRESS: phrase("践诺"),
-    Book.REVIEWED: phrase("评诺"),
-    Book.TALK: phrase("谈心|谈[的了过]?[一两次个]*[话心]|[谈聊]的|那[次条回]谈"),
+    WhichBook.VOLUNTEERING: phrase("志愿|普法|义工"),
+    WhichBook.PAIRED_BUILDING: phrase("共建|结对"),
+    WhichBook.MICRO_LECTURE: phrase("微党课"),
+    WhichBook.TRAINING: phrase("培训"),
+    WhichBook.MAKE_UP: phrase("补[学课]"),
+    WhichBook.PLEDGED: phrase("承诺"),
+    WhichBook.PROGRESS: phrase("践诺"),
+    WhichBook.REVIEWED: phrase("评诺"),
+    WhichBook.TALK: phrase("谈心|谈[的了过]?[一两次个]*[话心]|[谈聊]的|那[次条回]谈"),
 }
 _WRONG = "错(?<![不没]错)|有误|不对|对不上|[记登写填][差岔反混]|[搞弄]混|不全|不作数"
 _GOES = (
@@ -35,6 +35,7 @@ _OTHERWISE = (
     "(?<![整修])改(?![革进善天])|修改|[更纠订]正|换|挪|调[整过成到]|→|漏|落[了下]|[少多][登记写报算填打了]|[记写登填录打报](?:成|[早晚]了)|不是|应[该当]?[是为]|实际|其实"
     "|重新?报|为准|[别甭](?:给.)?[记算]|[加补添](?:[上进入]|一下)|[+＋]|添|增加|再加|也(?:一起)?(?:去|参加|在|来)|[没未]有?(?:去|参加|到场|来|讲|谈)|只有|[替代][他她我]|按.{1,6}[记算]"
 )
+_NOT_THAT_KIND = phrase("^不是[^，。]{2,4}，(?=我?说的是)")
 _MAY_BE_OF_ONE = phrase("|".join(one.pattern for one in _CALLED.values()))
 _STRIKES = phrase(f"(?<![别不])(?<!不[要用能])(?<![别要用]给我)(?:{_GOES})")
 _IS_WRONG = phrase(f"{_WRONG}|少了人|改一?下$|更正一?下?$")
@@ -46,7 +47,9 @@ _ANOTHER_MATTER = phrase(
 _IS_WRONGLY_HIS = phrase(
     f"^(?=.*{NAME})(?!.*(?:催|提醒|通知|日期|时间|时长|内容)).*(?:[登记报]错|撤[销回掉了]|删|作废|其实还?没|改回)"
 )
-_WANTS_IT_DONE = phrase("把.{1,4}[加补添]上|[改调换][过回]来|(?:帮[我忙]|请|麻烦|给)[^，。？]{0,8}[改删撤加]")
+_WANTS_IT_DONE = phrase(
+    "[写记登]成.*，应该是|把.{1,4}[加补添]上|[改调换][过回]来|(?:帮[我忙]|请|麻烦|给)[^，。？]{0,8}[改删撤加]"
+)
 _OF_A_LEAVE = phrase(f"^[^{NAME[1:-1]}]*(?<![他她天])请[个过]?假|的假|[那这]个假|事由|销假")
 _A_VERDICT = phrase("批准|同意|请假(?![了没])")
 _WHAT_STANDS = phrase("[和跟与找]谁|哪些|哪几[次条个天]|哪天|[记登]的是?(?:谁|什么|啥|几|多少)")
@@ -95,7 +98,7 @@ def may_put_one_right(said: Said) -> bool:
         and not _ANOTHER_MATTER.search(said.words)
         and (kinds_named(said.words).isdisjoint(ONLY_STRUCK_OUT) or said.has(_IS_WRONGLY_HIS))
         and not said.has(_OF_A_LEAVE)
-        and (not _begins_with_a_meeting(said) or Book.MAKE_UP in kinds_named(said.words))
+        and (not _begins_with_a_meeting(said) or WhichBook.MAKE_UP in kinds_named(said.words))
         and said.branch_name(default=False) is None
     )
 
@@ -201,11 +204,12 @@ def is_pointed_at(said: Said, entry: BookEntry) -> bool:
     )
 
 
-def kinds_named(words: str) -> set[Book]:
+def kinds_named(words: str) -> set[WhichBook]:
+    words = _NOT_THAT_KIND.sub("", words)
     return {book for book, called in _CALLED.items() if called.search(words)}
 
 
-def _fit(said: Said, entry: BookEntry, kinds: set[Book]) -> int | None:
+def _fit(said: Said, entry: BookEntry, kinds: set[WhichBook]) -> int | None:
     """None where the words are of another."""
     topic = _shares_its_topic(said.words, entry.topic)
     named = {one.name for one in said.known()}

@@ -16,6 +16,8 @@ _LEAVE_IT = phrase(
     "(?:不对|不是|错了|算了|[，。！ ])*(?:[这那][条个]|原来的|记录|(?P<name>[一-鿿]{1,5}[会日课习]))?(?:你|先)?(?:别|不要|不用|不能)动[它啊了]*[。！]*"
 )
 """小组会别动, to a card that would change it."""
+_THIS_NOTICE = phrase(f"{_PLEASE}取消这[个条]通知{_END}")
+"""Also of a reminder, and after another answer."""
 _ANY_CARD = ("操作", "卡片")
 _OF_A_CHANGE = ("更正", "修改", "改期", "更改")
 """Where the card changes a meeting, its other names are of the meeting itself."""
@@ -24,6 +26,10 @@ _UNDOES = frozenset({Intent.CANCEL_MEETING, Intent.REVOKE, Intent.CANCEL_ITEM})
 
 def is_one(words: str, card: Shown) -> bool:
     """To a card that takes something back, the same words are a yes."""
+    if _THIS_NOTICE.fullmatch(words) and all(one.intent is Intent.NOTIFY for one in card.readings):
+        return not any(one.slots.get("what") == "forget_reminder" for one in card.readings)
+    if not card.is_in_sight:
+        return False
     if leave_it := _LEAVE_IT.fullmatch(words):
         is_a_change = all(one.intent in (Intent.AMEND, Intent.MOVE_MEETING) for one in card.readings)
         return (

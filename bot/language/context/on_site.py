@@ -31,3 +31,14 @@ _THIS_ONE = phrase("这(?:家|个支部|边)")
 
 def is_of_this_one(said: Said) -> bool:
     return said.has(_THIS_ONE)
+
+
+_A_BRANCH = "第?[0-9一二三四五六七八九十]{1,3}党?支部"
+_WITH_A_FAULT = "(?=[^，。； ]*[缺没未不漏少晚])(?![^，。； ]*(?:不对|不是|错了|没有?问题))[^，。； ]{4,30}"
+_BRANCH_BY_BRANCH = phrase(f"^{_A_BRANCH}[， ]{_WITH_A_FAULT}[，； ]{_A_BRANCH}[， ]{_WITH_A_FAULT}")
+_ITS_PAUSE = phrase(f"({_A_BRANCH})[， ](?={_WITH_A_FAULT})")
+
+
+def each_with_its_fault(words: str) -> str:
+    """十八支部 记录本缺页 二十一支部 党费晚交: the second is no slip of the tongue put right. Empty of other words."""
+    return _ITS_PAUSE.sub(r"\1", words) if _BRANCH_BY_BRANCH.match(words) else ""

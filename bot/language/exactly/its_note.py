@@ -25,6 +25,8 @@ _IS_NO_PART_OF_IT = phrase("[号条项部写“：是我把已都的了]|退|打
 def as_it_is_kept(said: Said, note: str) -> str:
     """As it is where nothing would be left."""
     said = as_items(said.aside())
+    if _ONLY_JOINS.fullmatch(note):
+        return _beside_its_number(said)
     clauses = [one for one in _BETWEEN.split(_from_its_clause(said.words, note)) if one]
     named = re.search(ITEM, said.text)
     before = _BETWEEN.split(said.marks.plain(said.text[: named.start()]))[:-1] if named else []
@@ -35,6 +37,16 @@ def as_it_is_kept(said: Said, note: str) -> str:
     if not kept or not any(one not in before for one in told):
         return note
     return _from_its_clause(said.words, note) if kept == clauses else "，".join(kept)
+
+
+_ONLY_JOINS = phrase("另外|此外|还有|对了|然后|同时|另|再就是")
+
+
+def _beside_its_number(said: Said) -> str:
+    """另外，笔记已交齐，3号整改完成: what its sentence tells of the papers."""
+    sentence = next((one for one in re.split("[。；！？]", said.text) if re.search(ITEM, one)), "")
+    clauses = (said.marks.plain(one) for one in sentence.split("，") if not re.search(ITEM, one))
+    return "，".join(filter(_OF_THE_PAPERS.search, clauses))
 
 
 _OF_THE_REQUEST = phrase(
