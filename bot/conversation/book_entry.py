@@ -187,7 +187,10 @@ def _spoken_of_last(message: Message, work: Work) -> Reading | None:
     if not shown.startswith(PUT_RIGHT) and _TO_BE_CHECKED not in shown:
         return None
     each = (one.entry for one in book_entries.within_reach(work, message.sender, message.today))
-    return next((_reading(one, one) for one in each if wording.book_entry(one) in shown), None)
+    return next(
+        (_reading(one, one) for one in each if _is_its_receipt(shown, one) or _to_be_checked(one) in shown),
+        None,
+    )
 
 
 def _one_more_change(
@@ -195,7 +198,7 @@ def _one_more_change(
 ) -> list[SecondTry]:
     was = BookEntry.of(shown.slots[WAS])
     so_far = BookEntry.of(shown.slots[NOW]) if NOW in shown.slots else was
-    if not pointing.goes_on_with(said, was, so_far):
+    if was.book in ONLY_STRUCK_OUT or not pointing.goes_on_with(said, was, so_far):
         return []
     now = changes.as_it_shall_be(said, so_far, is_in_hand=True)
     if now is None and not changes.strikes_all_of_it(said, is_asked=card is not None and not card.shown):
@@ -240,6 +243,11 @@ def _he_too(message: Message, entry: BookEntry) -> Reading:
     return Reading(Intent.LOG_ACTIVITY, {**slots, PEOPLE: [message.sender.name]})
 
 
+def _to_be_checked(entry: BookEntry) -> str:
+    """A member is not shown who else is on it."""
+    return f"{_TO_BE_CHECKED}{wording.book_entry(replace(entry, people=()))}"
+
+
 def _to_his_secretary(
     message: Message, entry: BookEntry, is_needed: Callable[[Tried], bool], work: Work
 ) -> list[SecondTry]:
@@ -247,7 +255,7 @@ def _to_his_secretary(
     secretary = message.roster.secretary(message.sender.branch, message.today)
     if secretary is None:
         return []
-    words = f"{_TO_BE_CHECKED}{wording.book_entry(entry)}。{message.text}"
+    words = f"{_to_be_checked(entry)}。{message.text}"
     passed_on = Reading(Intent.NOTIFY, {"words": words, "to": "passed_on", "names": [secretary.name]})
 
     def answer() -> Reply:
@@ -288,14 +296,29 @@ def _what_stands(message: Message, said: Said, work: Work) -> list[SecondTry]:
         is_taken_for_a_report = any(one.intent in {*_OF_THE_BOOKS, Intent.NOTIFY} for one in usual.waits)
         is_of_that_book = pointing.kinds_named(said.words) <= pointing.kinds_named(usual.reply.text)
         is_lost = how_it_went.has_no_answer(usual.reply.text) or not (is_of_that_book or usual.waits)
-        return not usual.wrote and (is_lost or is_taken_for_a_report)
+        return not (usual.wrote or usual.is_refused) and (is_lost or is_taken_for_a_report)
 
     def answer() -> Reply:
-        standing = book_entries.within_reach(work, message.sender, message.today)
-        found = [wording.book_entry(one) for one in pointing.asked_for(said, [one.entry for one in standing])]
+        found = list(map(wording.book_entry, pointing.asked_for(said, _his_to_read(message, work))))
         more = [f"一共{len(found)}条，这是最近的{LISTED}条。"] * (len(found) > LISTED)
         return Reply(
-            "\n".join(["登记的是：", *found[:LISTED], *more]) if found else "", aside=wording.IN_PRIVATE
+            "\n".join(["登记的是：" if _keeps_books(message) else "您名下登记的是：", *found[:LISTED], *more])
+            if found
+            else "",
+            aside=wording.IN_PRIVATE,
         )
 
     return [SecondTry(is_needed, answer, lambda second: bool(second.reply.text))]
+
+
+def _his_to_read(message: Message, work: Work) -> list[BookEntry]:
+    """A member reads of nobody but himself [privacy 1]."""
+    each = [one.entry for one in book_entries.within_reach(work, message.sender, message.today)]
+    if _keeps_books(message):
+        return each
+    himself = (message.sender.name,)
+    return [
+        one if one.speakers else replace(one, people=himself)
+        for one in each
+        if one.speakers or himself[0] in one.people
+    ]

@@ -43,7 +43,7 @@ _OF_ITS_TOPIC = phrase("主题|内容|名称|题目|班次|地点|(?<!的)名字
 def as_it_shall_be(said: Said, entry: BookEntry, *, is_in_hand: bool = False) -> BookEntry | None:
     """None where it is to go. `is_in_hand`: it is before his eyes, so a bare value is a new one."""
     if entry.book in ONLY_STRUCK_OUT:
-        return entry if is_in_hand else None
+        return None
     strikes = strikes_out(said)
     people = those_on_it(said, entry, is_in_hand=is_in_hand)
     if strikes and people == entry.people:
