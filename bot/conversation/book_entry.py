@@ -266,21 +266,24 @@ def _to_his_secretary(
 
 
 def _none_of_them(said: Said, standing: Sequence[Booked]) -> list[SecondTry]:
-    """He is shown what there is of that kind."""
+    """He is shown what there is of that kind; and no meeting is put right in its place."""
     books = pointing.kinds_named(said.words)
-    there = [wording.book_entry(one.entry) for one in standing if one.entry.book in books][:CHOICES]
-    if (
-        not there
-        or books & ONLY_STRUCK_OUT
-        or not (pointing.calls_it_wrong(said) or pointing.strikes_out(said))
-    ):
+    if not books or books & ONLY_STRUCK_OUT or not pointing.puts_right(said):
         return []
-    lines = (
-        "什么也没有改：没有找到您说的那一条。最近登记的是：",
-        *there,
-        "是其中一条的话，请连日期再说一遍。",
+    there = [wording.book_entry(one.entry) for one in standing if one.entry.book in books][:CHOICES]
+    is_wrong = bool(there) and (pointing.calls_it_wrong(said) or pointing.strikes_out(said))
+
+    def is_needed(usual: Tried) -> bool:
+        is_of_a_meeting = [one.intent for one in usual.waits] == [Intent.AMEND] and said.event() is None
+        return (is_of_a_meeting and pointing.has_its_own_day(said)) or (is_wrong and _has_done_nothing(usual))
+
+    latest = (
+        ("最近登记的是：", *there, "是其中一条的话，请连日期再说一遍。")
+        if there
+        else ("还没有登记的，请连日期和参加的人说一遍。",)
     )
-    return [SecondTry(_has_done_nothing, lambda: Reply("\n".join(lines)), _writes_nothing)]
+    text = "什么也没有改：没有找到您说的那一条。" + "\n".join(latest)
+    return [SecondTry(is_needed, lambda: Reply(text), _writes_nothing)]
 
 
 def _shows_no_card(usual: Tried) -> bool:
