@@ -42,7 +42,7 @@ _IS_WRONG = phrase(f"{_WRONG}|少了人|改一?下$|更正一?下?$")
 _SAYS_SO = phrase(f"{_WRONG}|{_GOES}|{_OTHERWISE}")
 _ANOTHER_MATTER = phrase(
     "^[^，。：]{0,6}(?:通知(?!上|书)|提醒|转告|告诉|催)|[还另又]外?有?一[次场回条]|又[去做搞谈找跟和参]|第二[次场]|没[登记报][过呢]?(?=$|[，。：])"
-    "|补(?:登记?)?一(?!个)|漏[登记]?了?[。！]|帮[他她我][们俩]?[记登]|打算|准备|计划|不用[改动删撤]|没[有啥]?问题|怎么[改删撤办]|能撤[销回]?吗|补录|如何|问题|整改|自学|党费|[打评给扣].{0,4}分(?!钟)"
+    "|补(?:登记?)?一(?!个)|漏[登记]?了?[。！]|帮[他她我][们俩]?[记登]|打算|准备|计划|不用[改动删撤]|没[有啥]?问题|怎么[改删撤办]|能撤[销回]?吗|补录|如何|问题|整改|自学|党费|批准|同意|[打评给扣].{0,4}分(?!钟)"
 )
 _IS_WRONGLY_HIS = phrase(
     f"^(?=.*{NAME})(?!.*(?:催|提醒|通知|日期|时间|时长|内容)).*(?:[登记报]错|撤[销回掉了]|删|作废|其实还?没|改回)"
@@ -98,9 +98,16 @@ def may_put_one_right(said: Said) -> bool:
         and not _ANOTHER_MATTER.search(said.words)
         and (kinds_named(said.words).isdisjoint(ONLY_STRUCK_OUT) or said.has(_IS_WRONGLY_HIS))
         and not said.has(_OF_A_LEAVE)
+        and not _has_a_talk_beside_it(said)
         and (not _begins_with_a_meeting(said) or WhichBook.MAKE_UP in kinds_named(said.words))
         and said.branch_name(default=False) is None
     )
+
+
+def _has_a_talk_beside_it(said: Said) -> bool:
+    """…漏了刘洋，另外今天和张明谈了话: he would be put on the service."""
+    kinds = kinds_named(said.words)
+    return WhichBook.TALK in kinds and len(kinds) > 1
 
 
 def _only_asks(said: Said) -> bool:
