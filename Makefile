@@ -6,7 +6,8 @@ BIN    := $(VENV)/bin
 
 # An environment is made for one Python and one lock, and again when either of them changes.
 MADE := $(VENV)/made-for-$(shell $(PYTHON) -c 'import sys; print("%d.%d" % sys.version_info[:2])' 2>/dev/null)
-ENVIRONMENT := PYTHON=$(PYTHON) sh deploy/environment.sh $(VENV)
+# Compiling every package beforehand would double the time; what is used is compiled when it is first imported.
+ENVIRONMENT := PYTHON=$(PYTHON) COMPILE=--no-compile sh deploy/environment.sh $(VENV)
 LOCK := uv pip compile --quiet --universal --python-version 3.11 --generate-hashes --no-header
 
 .PHONY: help run test lint check cover reader papers install bundle lock

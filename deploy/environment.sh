@@ -38,5 +38,5 @@ else
 fi
 
 "$folder/bin/python" -m pip install --quiet --disable-pip-version-check --no-warn-script-location \
-    --no-deps --require-hashes --only-binary :all: "$@" -r "$lock" || stop "依赖没有装上。$cure"
+    --no-deps --require-hashes --only-binary :all: "${COMPILE:---compile}" "$@" -r "$lock" || stop "依赖没有装上。$cure"
 lacking=$("$folder/bin/python" -m pip --disable-pip-version-check check) || stop "$lock 不完整：$lacking"

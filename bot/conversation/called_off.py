@@ -19,13 +19,14 @@ from bot.conversation.last_step import INSTEAD_OF
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.one_matter_more import said_alone
 from bot.conversation.own_record import Revocable, last_own
+from bot.conversation.redrafting import is_a_matter
 from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry, Tried
 from bot.conversation.settled import what_comes_of_it
 from bot.conversation.talk_again import WAS_ON
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.refusal import Refusal
-from bot.language.cards.no_first import may_call_off, no_first
+from bot.language.cards.no_first import beside_his_no, may_call_off, no_first
 from bot.language.context.misunderstood import another_meeting, may_be_of_another_meeting
 from bot.language.intents import SAID, WRITES, Intent, Reading, Settled, Settles, Sure, Understanding
 from bot.language.text.normalise import clean
@@ -71,6 +72,25 @@ def the_card(
         return joined([dropped, goes_on(told.rest)])
     except Refusal as refused:
         return joined([dropped, whom.refusal(message, refused)])
+
+
+def amid_talk(message: Message, card: Pending | None, work: Work) -> list[SecondTry]:
+    """For when the usual answer would leave the card waiting, or take his reasons for a change of it [decision 256]."""
+    is_fresh = card is not None and card.shown and message.at - card.asked_at <= waiting.JUST
+    readings = waiting.waits(card).readings if card is not None and is_fresh and not message.tap else ()
+    talk = beside_his_no(clean(message.text), readings[0].intent) if len(readings) == 1 else None
+    if card is None or talk is None or any(message.roster.named_in(one) and not one[4:] for one in talk):
+        return []
+
+    def is_needed(usual: Tried) -> bool:
+        still_waits = [one.intent for one in usual.waits] == [readings[0].intent]
+        return still_waits and not usual.wrote and not any(is_a_matter(message, one) for one in talk)
+
+    def dropped() -> Reply:
+        no = Settled(Settles.CANCEL, readings)
+        return what_comes_of_it(replace(message, text="取消"), Understanding(()), card, no, work)
+
+    return [SecondTry(is_needed, dropped, lambda _second: True)]
 
 
 def the_other_meeting(message: Message, card: Pending | None, work: Work) -> Reply | None:

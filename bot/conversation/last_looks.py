@@ -1,6 +1,6 @@
 """The usual answer is looked at once more, for what long messages most often lose. Nothing is written by it.
 
-Each look tries the answer that it is given, and keeps it unless it knows better [decision 231, 237, 238, 239, 247, 250, 251, 252, 253].
+Each look tries the answer that it is given, and keeps it unless it knows better [decision 231, 237, 238, 239, 247, 250, 251, 252, 253, 256].
 """
 
 from collections.abc import Callable
@@ -14,6 +14,7 @@ from bot.conversation import (
     book_entry,
     card_called,
     deed_first,
+    field_put_right,
     problem_in_question,
     some_problems,
     told_beside_it,
@@ -55,6 +56,7 @@ def answered(
         usual = partial(some_problems.answered, message, usual, work, may_write=may_write)
         usual = partial(card_called.answered, message, usual, work, may_write=may_write)
         usual = partial(words_anew.on_its_card, message, typed, usual, work, may_write=may_write)
+        usual = partial(field_put_right.answered, message, typed, usual, alone, work, may_write=may_write)
     return told_beside_it.rather_than(usual(), message, shown, work, may_write=may_write)
 
 

@@ -35,6 +35,7 @@ _DEEDS = {
     Action.REPORT: (Intent.SUBMIT_ITEM, None),
     Action.SUBMIT: (Intent.SUBMIT_ITEM, None),
     Action.ASK_EXTENSION: (Intent.EXTEND_ITEM, None),
+    Action.OBJECT: (Intent.OBJECT_ITEM, None),
     Action.CLOSE: (Intent.VERIFY_ITEM, None),
     Action.RETURN: (Intent.RETURN_ITEM, None),
     Action.GRANT_EXTENSION: (Intent.APPROVE, "extension"),
@@ -136,6 +137,20 @@ def in_its_place(
     if isinstance(answer, Reply) and message.confirmed:
         return replace(answer, text=f"已撤销刚才{undone}。\n{answer.text}")
     return answer
+
+
+def as_it_was_taken(message: Message, work: Work) -> Reading | None:
+    """The step of a moment ago, to be shown in its own place; not one of several that one message has taken."""
+    case = _just_taken(message, work) if message.sender.offices or message.sender.roles else None
+    if case is None or len(work.cases.touched(message.sender.account, case.steps[-1].at)) > 1:
+        return None
+    return _instead(case, case.steps[-1].action, case, **_as_it_was(message, case))
+
+
+def is_of_another(message: Message, said: Said, step: Reading, work: Work) -> bool:
+    """The words name a problem, and not that of the step."""
+    named = problem_named.named(message, said, work) if INSTEAD_OF in step.slots else []
+    return bool(named) and all(one.item.number != step.slots[INSTEAD_OF][0] for one in named)
 
 
 def _just_taken(message: Message, work: Work) -> Case | None:

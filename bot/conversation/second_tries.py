@@ -41,6 +41,7 @@ def second_tries(
 ) -> list[SecondTry]:
     return [
         *misdated.second_try(message, waits, work),
+        *called_off.amid_talk(message, waits, work),
         *its_free_words.second_try(message, waits, work),
         *called_off.the_record(message, work),
         *choice_and_more.second_try(message, waits, goes_on, work),

@@ -16,7 +16,9 @@ EACH = 300
 SORRY = "处理时出了问题"
 
 
-@pytest.mark.parametrize(("first", "who"), [(0, "张明"), (3, "张华"), (7, "许立新")])
+@pytest.mark.parametrize(
+    ("first", "who"), [(0, "张明"), (3, "张华"), (7, "许立新")], ids=["member", "secretary", "organ"]
+)
 async def test_every_message_and_a_yes_to_it_are_answered(first: int, who: str, tmp_path: Path) -> None:
     url = f"sqlite:///{tmp_path / 'stage.db'}"
     upgrade(url)

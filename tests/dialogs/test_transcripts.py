@@ -2,7 +2,7 @@
 
 import shutil
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -95,6 +95,7 @@ class Stage:
         self.file = ""  # the name of the one that came with the last answer
         self.roster = read_roster()
         self.wire: Wire | None = None  # without one, words are handed to the dispatcher
+        self.a_sentence = timedelta()  # how long that takes; over a wire, a second
         self._open()
 
     def _open(self) -> None:
@@ -182,6 +183,7 @@ class Stage:
         reply = await self.dispatcher.answer(carried(incoming), PATIENCE, lambda _reply: True)
         assert reply is not None
         await self.dispatcher.finish()
+        self.now += self.a_sentence
         return self._read(shown(address, reply))
 
     def _read(self, reply: Reply) -> str:
@@ -248,19 +250,24 @@ async def play(stage: Stage, script: list[str]) -> None:
 OF_A_DOOR = ("（群）", "引用“", "发来：", "转来：", "打开聊天", "文件：", "重启")
 """What each door does in a way of its own."""
 A_TAP = "按“"
+DELIVERED = ("已送到", "已经发给")
+"""Only a courier brings that about."""
+ENVELOPES = "envelopes"
+"""In place of a door: no server runs, but every word in and out goes through the formats of all platforms."""
 
 
 def doors_of(path: Path) -> list[str]:
-    """All; mere words in a private chat take one: WeCom's application, and every third by its number one of the two others.
+    """All. Of those that only tap, every third by its number takes all, and the others one.
 
-    Of the many that only tap besides, every third takes all doors.
+    Of the many that are mere words in a private chat, every fifth takes one.
     """
     text, number = path.read_text(encoding="utf-8"), int(path.stem.partition("-")[0])
-    first, *others = DOORS
+    doors = list(DOORS)
     if any(one in text for one in OF_A_DOOR) or (A_TAP in text and number % 3 == 0):
-        return list(DOORS)
-    turn = number % (3 * len(others))
-    return others[turn : turn + 1] or [first]
+        return doors
+    if any(one in text for one in (A_TAP, *DELIVERED)) or number % 5 == 0:
+        return [doors[number // 5 % len(doors)]]
+    return [ENVELOPES]
 
 
 @pytest.fixture(scope="session")
@@ -285,17 +292,24 @@ def with_the_roster(newest_file: Path, tmp_path_factory: pytest.TempPathFactory)
 async def test_the_conversation_goes_as_written(
     path: Path, door: str, with_the_roster: dict[str, Path], tmp_path: Path
 ) -> None:
-    file = shutil.copy(with_the_roster[DOORS[door]], tmp_path / "test.db")
-    await _played(path, door, Stage(f"sqlite:///{file}", DOORS[door]))
+    platform = DOORS.get(door, "wecom")
+    file = shutil.copy(with_the_roster[platform], tmp_path / "test.db")
+    await _played(path, door, Stage(f"sqlite:///{file}", platform))
 
 
 async def _played(path: Path, door: str, stage: Stage) -> None:
     script = blocks(path.read_text(encoding="utf-8"))  # noqa: ASYNC240 - a test reads its own file
     try:
-        async with wired(door, stage) as stage.wire:
-            stage.wire.admit(stage.roster)
+        if door == ENVELOPES:
+            stage.a_sentence = timedelta(seconds=1)
             await play(stage, script)
-            await stage.wire.end()
+            for promise in stage.store.read_now(lambda work: work.promises.of()):
+                shown(promise.to, promise.reply)
+        else:
+            async with wired(door, stage) as stage.wire:
+                stage.wire.admit(stage.roster)
+                await play(stage, script)
+                await stage.wire.end()
     finally:
         stage.store.close()
 

@@ -32,6 +32,7 @@ _WAS_NOT_SO = {
     _I.LOG_STUDY: "不是自学",
 }
 _PAUSE = "[，。；！ ]"
+_CLAUSE = phrase("[^，。；！ ]{2,}")
 _LEADS = f"(?:(?:算了|不对|不是|不+|等[等下]|哦|哎呀?|[搞弄说]错了){_PAUSE}*){{0,3}}"
 _WHICH = "(?:那|就|先|暂时?|还是|其实|我|刚才的?|[这那][个条]|通知|催办|假|时间){0,4}"
 
@@ -102,3 +103,24 @@ _MAY_BEGIN_SO = phrase(f"{_LEADS}{_WHICH}(?:别|不|还没|拉倒)")
 def may_call_off(words: str) -> bool:
     """A first look, before it is known what is in hand."""
     return _MAY_BEGIN_SO.match(words) is not None and any(no_first(words, deed) for deed in _NO_FIRST)
+
+
+_DROPS_IT = "取消(?:了?吧|掉)?|当我没[说发讲]过?|作废|算了吧?"
+_A_NO_AMID_TALK = {
+    deed: phrase(
+        f"(?:^|(?<={_PAUSE}))(?:算了|先撂下|这[个条次]?(?:通知|会议?|提醒)|{_WHICH}){{0,2}}"
+        f"(?:(?:别|甭|不[用要必]?)(?:{verb}|弄)[了啦咯](?={_PAUSE}|[吧啊哈呢]|等|$)|(?:{_DROPS_IT})(?=。?$))"
+    )
+    for deed, verb in ITS_VERB.items()
+}
+_WANTS_IT_OTHERWISE = phrase(
+    "[改换挪][成为到]|再?[加补添][上一]|就[写说发]|[：“？吗]|确认|不是|只[发给要]|应该|另"
+)
+
+
+def beside_his_no(words: str, deed: Intent) -> list[str] | None:
+    """模板我找到了，取消; 不用提醒了，刚交了: his other clauses, where one of them calls it off and none wants it otherwise."""
+    found = _A_NO_AMID_TALK[deed].search(words) if deed in _A_NO_AMID_TALK and len(words) <= LONGEST else None
+    if found is None or _WANTS_IT_OTHERWISE.search(words):
+        return None
+    return _CLAUSE.findall(f"{words[: found.start()]}，{words[found.end() :]}")

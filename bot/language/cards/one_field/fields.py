@@ -1,0 +1,95 @@
+"""The fields of a deed that hold free words or a person, and what people call them."""
+
+import re
+from dataclasses import dataclass
+from enum import Enum, auto
+
+from bot.language.intents import Intent, Reading
+from bot.language.phrase import phrase
+from bot.language.slots.nudging import WORDS
+
+
+class Holds(Enum):
+    TITLE = auto()
+    """One clause: a topic, a place."""
+    NOTE = auto()
+    """Some clauses, for the record."""
+    MESSAGE = auto()
+    """Some clauses for other people, who are spoken to as we are."""
+    PERSON = auto()
+
+
+@dataclass(frozen=True, slots=True)
+class Field:
+    """`now` is its value; of a person, the name."""
+
+    slot: str
+    holds: Holds
+    called: re.Pattern[str]
+    now: str = ""
+
+
+def _field(slot: str, holds: Holds, called: str) -> Field:
+    return Field(slot, holds, phrase(called))
+
+
+_WHY = "(?:理由|原因|事由|缘由)"
+_WHAT_IT_SAYS = "内容|正文|[那这]句话|(?<![^，。 把的])(?:话|词儿?)"
+_TRAINING = _field(
+    "topic", Holds.TITLE, "班次|班名|(?:培训)?班?的?(?:名称|名字|全[称名])|主题|题目|(?:培训)?内容"
+)
+_SERVICE = _field("topic", Holds.TITLE, "主题|(?:活动|服务)?的?(?:名称|内容|项目)|题目")
+_STUDY = _field("topic", Holds.TITLE, "(?:自?学习?的?)?(?:内容|东西)|学的啥|书名|篇目|题目|主题")
+_OF_A_MEETING = (
+    _field("topic", Holds.TITLE, "主题(?!党日|教育)|题目|议题|(?<![议习])内容"),
+    _field("place", Holds.TITLE, "地点|地方|场地|会场"),
+    _field("lecturer", Holds.PERSON, "主讲人?|[讲授]课的?人|谁来?讲"),
+    _field("chair", Holds.PERSON, "主持的?人?|谁主持"),
+    _field("recorder", Holds.PERSON, "记录[人员]?|谁记的?"),
+)
+_REMINDER = _field("note", Holds.NOTE, f"提醒的?(?:内容|话|事[情儿项]?)|{_WHAT_IT_SAYS}")
+_MESSAGE = _field(WORDS, Holds.MESSAGE, _WHAT_IT_SAYS)
+_RECIPIENT = _field("names", Holds.PERSON, "(?:接?收|收件)的?人|对象|给谁")
+_ACCOUNT = "(?:整改|完成)?(?:情况(?:说明)?|说明|结果)|(?:整改|汇报|提交)?的?内容|[咋怎]么?改的|做了[啥什]么?"
+_BY_INTENT = {
+    Intent.PLAN_MEETING: _OF_A_MEETING,
+    Intent.LOG_MEETING: _OF_A_MEETING,
+    Intent.LOG_STUDY: (_STUDY,),
+    Intent.LEAVE: (_field("reason", Holds.TITLE, f"{_WHY}|为[啥什]么?请假"),),
+    Intent.ADD_FINDING: (_field("text", Holds.NOTE, "问题的?(?:描述|表述|内容)?|描述|表述|内容"),),
+    Intent.EXTEND_ITEM: (_field("note", Holds.NOTE, f"{_WHY}|为[啥什]么?延期"),),
+    Intent.OBJECT_ITEM: (_field("note", Holds.NOTE, f"{_WHY}|依据|意见|异议的?(?:内容|说[明法])"),),
+    Intent.RETURN_ITEM: (_field("note", Holds.NOTE, f"{_WHY}|意见|退回的?要求|要补的|[那这]句话"),),
+    Intent.SUBMIT_ITEM: (_field("note", Holds.NOTE, _ACCOUNT),),
+    Intent.PLAN_ITEM: (
+        _field("note", Holds.NOTE, "措施|办法"),
+        _field("name", Holds.PERSON, "(?:责任|负责|牵头)的?人|[负牵][责头]的|谁(?:负责|牵头)"),
+    ),
+}
+_ALL = (*(one for some in _BY_INTENT.values() for one in some), _TRAINING, _SERVICE, _REMINDER, _RECIPIENT)
+MAY_NAME_ONE = phrase("|".join(dict.fromkeys(one.called.pattern for one in _ALL)))
+
+
+def fields_of(deed: Reading) -> list[Field]:
+    """Not a meeting's topics where it has several, nor those who are told where they are several: he may mean any."""
+    found = []
+    for one in _of_its_kind(deed):
+        now = deed.slots.get(one.slot) or "" if deed.intent is not Intent.LEAVE else ""
+        is_one_of_many = one.slot == "topic" and deed.slots.get("more_topics")
+        if not is_one_of_many and (isinstance(now, str) or len(now) == 1):
+            found.append(Field(one.slot, one.holds, one.called, now if isinstance(now, str) else now[0]))
+    return found
+
+
+def with_value(deed: Reading, field: Field, value: str) -> Reading:
+    return Reading(deed.intent, {**deed.slots, field.slot: [value] if field.slot == "names" else value})
+
+
+def _of_its_kind(deed: Reading) -> tuple[Field, ...]:
+    if deed.intent is Intent.LOG_ACTIVITY:
+        return {"training": (_TRAINING,), "volunteering": (_SERVICE,)}.get(deed.slots.get("activity", ""), ())
+    if deed.intent is not Intent.NOTIFY:
+        return _BY_INTENT.get(deed.intent, ())
+    if WORDS in deed.slots:
+        return (_MESSAGE, _RECIPIENT) if deed.slots.get("names") else (_MESSAGE,)
+    return (_REMINDER,) if deed.slots.get("what") == "remind_me" else ()
