@@ -26,6 +26,7 @@ from bot.language.books import changes, people, pointing
 from bot.language.context import how_it_went
 from bot.language.intents import PEOPLE, Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking.said import Said
+from bot.language.slots.nudging import WORDS
 from bot.store.entry import OwnRecord
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -44,6 +45,8 @@ def answered(message: Message, usual: Callable[[], Reply], work: Work, *, may_wr
     Raises:
         MustWrite: there is something to try, and only the writer can undo it.
     """
+    if WORDS in message.slots:  # 和张明说谈话改到明天: that is for him
+        return usual()
     card = waiting.current(message, work)
     others = _second_tries(message, card if card and card.expires_at > message.at else None, work)
     if others and not may_write:

@@ -126,6 +126,8 @@ def _values(usual: Tried, intents: Sequence[Intent], field: Field) -> list[str]:
 
 def _falls_short(deeds: Sequence[Reading], deed: Reading, changes: Sequence[Change], usual: Tried) -> bool:
     intents = [one.intent for one in deeds]
+    if intents == [Intent.LEAVE]:
+        return not usual.wrote
     if intents == [Intent.LOG_STUDY] and usual.wrote:
         on = date.fromisoformat(deed.slots["date"])
         has_it = f"内容：{changes[0].value}。" in usual.reply.text

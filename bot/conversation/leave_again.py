@@ -13,6 +13,7 @@ from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain.activity import Leave
 from bot.domain.people import Person
 from bot.language.cards.filling import filled
+from bot.language.cards.labelled import CLAUSE
 from bot.language.choice.offering import SAY_YES
 from bot.language.context import replies
 from bot.language.context.just_after import not_for_himself, only_tells_its_end, takes_back_a_day
@@ -126,6 +127,10 @@ def as_it_has_become(message: Message, alone: Understanding, said: Said, work: W
         return None
     if not names_the_leave(said) and not replies.is_of_his_leave(shown_before_the_notice(message, work)):
         return None  # he has asked about something else since
+    if plainly == {Intent.REVOKE} and any(
+        Cue.CAN_COME.is_in(one) for one in CLAUSE.findall(said.words.replace(" ", "，"))
+    ):
+        return None  # 审车改到7号了，8号我能去: it is not his leave that has moved
     if len(said.text) <= BARE and one.start == one.end and message.intent is Intent.AMEND:
         return None  # 改成下周五 needs no card
     becomes, (first, last) = found

@@ -107,6 +107,7 @@ def _in_question(message: Message, said: Said, after: After, work: Work) -> InQu
     before = _before_him(message, cases, work)
     is_of_its_course = after >= After.PERHAPS or (after is After.TURNS and bool(before))
     named, called = branches_named(said), branches_called(message, said, cases)
+    asking = [one for one in cases if one.request is not None]
     if numbered := by_number(said, cases):
         found, is_sure = numbered, is_of_its_course and not said.event()
     elif branches := list(dict.fromkeys([*named, *called])):
@@ -119,10 +120,12 @@ def _in_question(message: Message, said: Said, after: After, work: Work) -> InQu
         found = found if is_sure else []
     elif message.intent is Intent.HELP and not words.points_at_it(said.words):
         return None  # 怎么验收
+    elif asking and words.is_of_the_requests(said.words) and not any(one in asking for one in before):
+        found, is_sure = asking, True
     elif len(before) == 1 and (is_of_its_course or words.points_at_it(said.words)):
         found, is_sure = before, is_of_its_course and words.points_at_it(said.words)
     elif words.is_of_the_requests(said.words):
-        found, is_sure = [one for one in cases if one.request is not None], True
+        found, is_sure = asking, True
     else:
         return None
     if not found or words.has_another_subject(said, [one.item.problem for one in found]):

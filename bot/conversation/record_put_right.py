@@ -15,7 +15,7 @@ from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
 from bot.domain.activity import Activity, Presence, State, due_people
 from bot.language.cards import on_record, roll
-from bot.language.cards.labelled import those_on_leave, with_its_topic_as_words
+from bot.language.cards.labelled import CLAUSE, those_on_leave, with_its_topic_as_words
 from bot.language.cards.on_record import Logged
 from bot.language.cards.only_a_remark import is_beside_the_meeting
 from bot.language.context import referring
@@ -148,7 +148,8 @@ def _says_the_opposite(said: Said, read: Understanding, record: Logged, slots: S
     """Who is plainly named as away is not marked present; a meeting that has just ended is not last week's, nor tomorrow last month."""
     told = read.readings[0]
     if told.intent is Intent.LOG_MEETING and said.says(DeedCue.HAS_JUST_ENDED) and record.day != said.today:
-        return not said.says(Cue.PUTS_RIGHT) and not said.names_a_day()
+        opening = next(iter(CLAUSE.findall(said.words)), "")  # a later 不对 is of his own sentence
+        return not Cue.PUTS_RIGHT.is_in(opening) and not said.names_a_day()
     coming = said.other_day_of_that_name(record.day) if told.intent is Intent.LEAVE else None
     if coming is not None and coming - said.today < min(A_WEEK, said.today - record.day):
         return not said.says(Cue.PUTS_RIGHT) and not has_been(said)  # 18号郑一帆请假, on the 17th

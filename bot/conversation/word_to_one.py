@@ -81,12 +81,17 @@ def _rather(message: Message, word: WordToOne, about: About | None, usual: Tried
     """Nothing where the usual answer has done something, has another matter on its card, or says as much."""
     names = [word.whom.name] if word.whom else []
     others = [one for one in usual.waits if not is_for_others(one) and one.intent is not Intent.AMEND]
-    if usual.wrote or usual.is_refused or (others and how_it_went.is_a_card(usual.reply.text)):
+    is_cut_short = message.slots.get("kind") == "late" and word.speaks_to_him
+    if (
+        (usual.wrote and not is_cut_short)
+        or usual.is_refused
+        or (others and how_it_went.is_a_card(usual.reply.text))
+    ):
         return []
     if len(usual.waits) > 1 or how_it_went.answers_before_its_card(usual.reply.text):
         return []
     as_read = next((one for one in usual.waits if WORDS in one.slots), None)
-    if as_read is None and not _is_his_to_say(message, word, about, usual):
+    if as_read is None and not is_cut_short and not _is_his_to_say(message, word, about, usual):
         return []
     read = as_read.slots[WORDS] if as_read else ""
     if as_read is not None and (as_read.slots.get("names") != names or word.is_as_well_said(read)):
@@ -123,4 +128,8 @@ def _is_his_to_say(message: Message, word: WordToOne, about: About | None, usual
         and message.intent in {*last_question.QUESTIONS, Intent.NOTIFY}
         and not replies.has_sent(shown)
     )
-    return is_poor or (bool(word.words) and not word.only_urges and (bool(about) or is_a_lookup))
+    return (
+        is_poor
+        or word.asks_his_will
+        or (bool(word.words) and not word.only_urges and (bool(about) or is_a_lookup))
+    )

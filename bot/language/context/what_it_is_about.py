@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from bot.language.context.replies import numbers_in, without_examples
-from bot.language.exactly.word_to_one import WordToOne
+from bot.language.exactly.word_to_one import A_MATTER, WordToOne
 from bot.language.intents import Intent, Reading
 from bot.language.marking.branches import ALL
 from bot.language.marking.marks import DAY, EVENT
@@ -102,7 +102,8 @@ def _if_it_goes_on(word: WordToOne, name: str, kind: _Kind, *, is_last: bool) ->
     ):
         return None
     is_sure = word.only_urges or _POINTS_AT_IT.search(told)
-    may_be = is_last or (kind.go_on is not None and kind.go_on.search(told))
+    has_its_own = any(A_MATTER.search(one) and one in told for one in word.story)
+    may_be = is_last or (kind.go_on is not None and kind.go_on.search(told) and not has_its_own)
     return About(name, kind.reminder) if is_sure or (may_be and not _STANDS_ALONE.search(told)) else None
 
 

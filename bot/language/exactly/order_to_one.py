@@ -10,7 +10,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 MAY_BE_ONE = phrase(
-    "[告催问让叫喊说讲请戳敲转]|通知|知会|提个?醒|[带捎传].话|发.消息|嘱咐|[发带传]给|留个?言|招呼|汇报|[，。 ]要"
+    "[告催问让叫喊说讲请戳敲转]|通知|知会|提个?醒|[带捎传].?话|发.消息|嘱咐|[发带传]给|留个?言|招呼|汇报|[，。 ]要"
 )
 HIM, PAUSES = "⢀", "，。；：！？~… "
 """He stands as one character, in whatever form his name is said."""
@@ -21,7 +21,7 @@ _URGES = f"{URGES}|提个醒|戳|敲一敲|敲敲警钟"
 _LEAVES_WORD = "说清楚|留个?言|打个招呼|汇报|请示|道个歉|这么说"
 _BEGINS = f"(?:^|(?<=[{PAUSES}])|(?<![跟和给问诉烦谢])(?=[你您]|[帮替]我|麻烦|劳驾|然后|还有你|再跟|跟[他她]说|顺便|哦?对了|并[告请提让叫]))"
 _ORDER = phrase(
-    f"{_BEGINS}{_PLEASE}(?:(?:(?P<urges>{_URGES})|{TELLS}|嘱咐|告|[发带传]给|[转回](?={HIM}[：一])|(?P<asks>问一?问|问|请示)){_ONCE}?{_WHOM}"
+    f"{_BEGINS}{_PLEASE}(?:(?:(?P<urges>{_URGES})|{TELLS}|嘱咐|告|[发带传]给|[带捎传][个句]?话儿?给|[转回](?={HIM}[：一])|(?P<asks>问一?问|问|请示)){_ONCE}?{_WHOM}"
     f"|[跟给和向同对]{_WHOM}(?:{_LEAVES_WORD}|{SAYS}|(?P<urges_him>{_URGES}))"
     f"|{_WHOM}那[边里儿]{_PLEASE}(?:(?P<urges_there>{_URGES})|{TELLS}|{SAYS}|{_LEAVES_WORD})"
     f"|(?P<has>[让叫喊请]|(?<=[{PAUSES}])要){_WHOM})"

@@ -21,7 +21,7 @@ _NEEDS_MORE_CARE = phrase(
     "除[了外]|不对|[说打]错|算了|提醒我|\n|“|[点号天]再?(?:发(?![给言展现])|告诉|提醒)|(?:别|不[用要必])再?(?:告诉|通知|催|提醒|跟)"
 )
 """He puts himself right, it is quoted, or is to go out later."""
-_ANOTHER_MATTER = phrase("[，。； ](?:另外|对了|顺便|还有|再|然后)")
+_ANOTHER_MATTER = phrase("[，。； ](?:另外|对了|顺便|还有|再(?![晚迟拖不])|然后)")
 _ASKS_US = phrase("(?:[吗么？]|没有?|了吧|不)[啊呀。？]*$")
 _WOULD_YOU = phrase("(?:好|行|可以|成)[吗么不]行?[？。]?")
 A_MATTER = phrase(
@@ -47,6 +47,11 @@ _SAYS = phrase("^说(?![清明一说])")
 _OF_ANOTHER = phrase("[他她]")
 _BEGINS_WITH_ITS_POINT = phrase("我想[找约]您|[^，]+？")
 _ONLY_OF_DUES = phrase("(?:抓紧|赶[紧快]|尽快|把|[交收缴]|党费|一?下|了)*")
+_MAY_BE_TALK = phrase(
+    f"[{PAUSES}](?:{_SIGHS})|[他她]|[你您][^，。]{{0,4}}(?:[说发讲写问催转记]|告诉|提醒)|别[说提讲]|谢|麻烦|辛苦|拜托|不好意思|怕|不[敢好]|就这|别的|微信|电话|消息"
+)
+_SPEAKS_TO_HIM = phrase(f"[{PAUSES}](?:[你您]们?|[让请][他她]们?)先?(?![帮替给]我[说发跟记]|[跟说发告转])..")
+_HIS_WILL = phrase("[他她]?(?:愿不愿|想不想|肯不肯|方不方便|有没有(?:空|时间)|愿意|方便)")
 _BY_HIS_NAME = phrase(f"(?<=[在给让由定放]){HIM}(?:同志)?")
 
 
@@ -64,6 +69,16 @@ class WordToOne:
     def only_urges(self) -> bool:
         return len(_ONLY_URGES.sub("", self.words)) < SHORTEST - 1
 
+    @property
+    def speaks_to_him(self) -> bool:
+        """我晚到，你先主持: more than a word of his lateness would say."""
+        return _SPEAKS_TO_HIM.search(self.words) is not None
+
+    @property
+    def asks_his_will(self) -> bool:
+        """问问祁佳愿不愿意…: no record can tell that."""
+        return self.how == "asks" and _HIS_WILL.match(self.words) is not None
+
     def is_as_well_said(self, read: str) -> bool:
         """In words of ours, which name their matter."""
         return read.startswith("关于") or (
@@ -71,7 +86,7 @@ class WordToOne:
         )
 
     def in_full(self, as_read: str = "") -> str:
-        """With as much of the story as is needed. A last clause that was left out `as_read` is not put back."""
+        """With as much of the story as is needed. Last clauses that were left out `as_read` are put back, unless they are talk."""
         if not self.words:
             told = (one for one in self.story if not _IS_ONLY_A_SIGH.search(one) and len(one) > 1)
             return "，".join(_spoken_to(one) for one in told if HIM not in _spoken_to(one)) * (
@@ -82,9 +97,7 @@ class WordToOne:
         words = _spoken_to(self.words)
         before, start, rest = as_read.rpartition(words.removeprefix("请您")[:SHORTEST])
         head, read, tail = words.partition(start + rest) if start else ("", "", "")
-        words = (
-            head + read if read and tail[:1] in tuple(PAUSES) and not any(map(str.isdigit, tail)) else words
-        )
+        words = head + read if read and tail[:1] in tuple(PAUSES) and _is_only_talk(tail) else words
         stands_alone = len(words) >= A_SENTENCE and A_MATTER.search(words) is not None
         story = [
             _spoken_to(one) for one in self.story if not start or one[-SHORTEST:] in before or HIM in one
@@ -119,6 +132,10 @@ def word_of(order: OrderToOne, *, is_to_the_letter: bool = False) -> WordToOne |
     words = "".join(one for one in clauses[:until] if not is_said_to_us(one))
     story = (one.strip(PAUSES) for one in _CLAUSE.findall(without_asides(order.before)))
     return WordToOne(order.whom, order.how, tuple(story), words.strip(_EDGES), is_to_the_letter)
+
+
+def _is_only_talk(tail: str) -> bool:
+    return _MAY_BE_TALK.search(tail) is not None and not any(map(str.isdigit, tail))
 
 
 def _tells_of_it(clause: str, *, is_needed: bool) -> bool:

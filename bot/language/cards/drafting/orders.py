@@ -4,7 +4,7 @@ from dataclasses import dataclass, field, replace
 
 from bot.language.cards.drafting.adding import added
 from bot.language.cards.drafting.draft import NoticeDraft
-from bot.language.cards.drafting.values import Marked, like
+from bot.language.cards.drafting.values import A_DAY, AN_HOUR, Marked, like
 from bot.language.marking import mood
 from bot.language.phrase import phrase
 from bot.language.text.likeness import telling_pairs
@@ -304,6 +304,11 @@ class _Clerk:
             return False
         pointed = [one for one in old if any(part in one.words or one.words in part for part in self.pointed)]
         made = [self.draft.exchange(one, pointed) or self.draft.exchange(one, old) for one in new]
+        if made == [True, False] and [one.kind for one in new] == [
+            A_DAY,
+            AN_HOUR,
+        ]:  # 24号中午前, for a bare day
+            self.draft.replace(new[0].words, new[0].words + new[1].words)
         return any(made)
 
 

@@ -129,6 +129,7 @@ def _without(text: str, changes: Sequence[Change]) -> str:
 # ---------------------------------------------------------------------- by the field's name
 
 _IS_OF_A_PART = phrase("(?:[里中]面?的?|前面?|后面?|开头|最后)|再?[加补添删去]")
+_IS_DENIED = phrase("(?:不是|不算|没有?)[新个这那啥]{0,2}$")
 _STANDS_IN_A_VALUE = phrase("(?:[加补添]一?[句上条]|[改换写]成|：)[^，。]*$|“[^”]*$")
 _IS_RIGHT = phrase("这[个样]|对|合适|没[错问]|不[变动用]|无误|原来|刚才|一样|谁|啥|什么|哪|不是")
 _IS_AS_IT_IS = phrase("就对了|没错|合适的|[实确属][^，。]{0,3}的$|[吗么]$|不要紧")
@@ -146,7 +147,7 @@ def _by_name(text: str, fields: Sequence[Field], marked: Marked) -> tuple[list[C
     changes, stay = list[Change](), list[Field]()
     for found, field, start in starts:
         is_taken = any(found.start() < one.end or one.field == field for one in changes)
-        if is_taken or _IS_OF_A_PART.match(text, found.end()):
+        if is_taken or _IS_OF_A_PART.match(text, found.end()) or _IS_DENIED.search(text, 0, found.start()):
             continue
         if (
             not changes
@@ -178,12 +179,13 @@ def _asks(told: str, behind: str) -> bool:
     return mood.asks(told) or behind.startswith("？") or told.endswith("是吧") or is_only_a_remark
 
 
+_AROUND_A_PLACE = phrase("^[在到去]|(?<=[室厅庭楼馆心])[去开的]+$")
 _ONLY_FACTS = phrase(f"(?:{DAY}|{TIME}|{NUMBER}|{LENGTH}|{BRANCH}|{NAME}|[前的到 ，、]|之前|以前)+")
 
 
 def _as_its_value(words: str, field: Field, marked: Marked) -> str:
     """Empty where they are not of its kind, or may be meant for a part of it."""
-    said = marked(words)
+    said = marked(words := _AROUND_A_PLACE.sub("", words) if field.slot == "place" else words)
     if field.holds is Holds.PERSON:
         return people.only_name(said)
     shortest = min(A_MESSAGE, len(field.now)) if field.holds is Holds.MESSAGE else SHORTEST
@@ -220,7 +222,7 @@ def _by_its_words(text: str, fields: Sequence[Field], marked: Marked) -> Iterato
     """Days, hours and numbers have rules of their own."""
     for old, new, start, end in _old_and_new(text, fields):
         its = [one for one in fields if one.holds is not Holds.PERSON and one.now.count(old) == 1]
-        is_of_facts = any(_ONLY_FACTS.fullmatch(marked(one).text) for one in (old, new))
+        is_of_facts = new[:1].isdigit() or any(_ONLY_FACTS.fullmatch(marked(one).text) for one in (old, new))
         if len(its) == 1 and len(new) >= SHORTEST and not is_of_facts and not is_talk(new, its[0]):
             yield Change(its[0], without_numbers(_in_its_place(its[0].now, old, new)), start, end, new)
 

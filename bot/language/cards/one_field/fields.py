@@ -36,7 +36,7 @@ def _field(slot: str, holds: Holds, called: str) -> Field:
 _WHY = "(?:理由|原因|事由|缘由)"
 _WHAT_IT_SAYS = "内容|正文|[那这]句话|(?<![^，。 把的])(?:话|词儿?)"
 _TRAINING = _field(
-    "topic", Holds.TITLE, "班次|班名|(?:培训)?班?的?(?:名称|名字|全[称名])|主题|题目|(?:培训)?内容"
+    "topic", Holds.TITLE, "班次|班名|(?:培训)?班?的?(?:名称|全[称名])|班的?名字|主题|题目|(?:培训)?内容"
 )
 _SERVICE = _field("topic", Holds.TITLE, "主题|(?:活动|服务)?的?(?:名称|内容|项目)|题目")
 _STUDY = _field("topic", Holds.TITLE, "(?:自?学习?的?)?(?:内容|东西)|学的啥|书名|篇目|题目|主题")
