@@ -25,7 +25,7 @@ from bot.language.exactly.its_note import (
     as_measures,
     ground_of_an_objection,
 )
-from bot.language.exactly.its_topic import what_it_names, what_it_was_for, with_what_was_done
+from bot.language.exactly.its_topic import its_whole_title, what_it_names, what_it_was_for, with_what_was_done
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import SAID, SHOWN_FIRST, Intent
 from bot.language.marking.deed_cues import DeedCue
@@ -89,9 +89,9 @@ def as_it_is_meant(message: Message) -> Message:
         )
     message = message if message.answers else _with_its_own_words(message)
     if message.intent is Intent.LOG_ACTIVITY and "topic" in message.slots:
-        topic = what_it_was_for(
-            message.reader.marked(message.said, message.sender, message.at), message.slots["topic"]
-        )
+        said, topic = message.reader.marked(message.said, message.sender, message.at), message.slots["topic"]
+        is_a_training = message.slots.get("activity") == "training"
+        topic = what_it_was_for(said, its_whole_title(said, topic) if is_a_training else topic)
         message = replace(message, slots=reading(message.intent, **{**message.slots, "topic": topic}).slots)
     if (
         message.intent in (Intent.LEAVE, Intent.LOG_STUDY)

@@ -7,7 +7,7 @@ from functools import partial
 
 from bot import wording
 from bot.chat import Reply
-from bot.conversation import completing, last_step, waiting
+from bot.conversation import completing, last_step, same_branch, waiting
 from bot.conversation.asked_along import AnswersAlone
 from bot.conversation.handling import together
 from bot.conversation.hearing import MustWrite
@@ -24,14 +24,12 @@ from bot.language.cards.one_field.changes import (
     of_its_fields,
     tells_a_fact,
 )
-from bot.language.cards.one_field.fields import Field, fields_of, with_value
-from bot.language.context import how_it_went
+from bot.language.cards.one_field.fields import Field, as_it_was_shown, fields_of, with_value
+from bot.language.context import how_it_went, replies
+from bot.language.context.by_the_card import is_its_receipt
 from bot.language.intents import SHOWN_FIRST, Intent, Reading
 from bot.store.pendings import Pending
 from bot.store.work import Work
-
-_ANOTHER_REASON = "请假理由改成{}"
-"""Of a leave's reason only the kind is kept, and that is read from a sentence."""
 
 
 def answered(
@@ -51,10 +49,11 @@ def answered(
     if not may_be_of_a_field(typed):
         return usual()
     card = waiting.current(message, work)
-    deeds = _on_it(card, message) if card is not None else _just_done(message, work)
+    confirmed = _just_confirmed(message, work) if card is None else []
+    deeds = _on_it(card, message) if card is not None else confirmed or _just_done(message, work)
     marked = partial(message.reader.marked, speaker=message.sender, at=message.at)
     each = [(one, of_its_fields(typed, fields_of(one), marked)) for one in deeds if fields_of(one)]
-    meant = [(one, told) for one, told in each if told.changes or told.stay]
+    meant = [(one, told) for one, told in each if told.changes or (told.stay and not confirmed)]
     if len(meant) != 1 or (meant[0][1].changes and _holds_more(message, *meant[0], work)):
         return usual()
     if not may_write:
@@ -62,18 +61,15 @@ def answered(
     deed, told = meant[0]
     if not told.changes:
         as_it_is = Reply(waiting.keeps_waiting(card) if card is not None else wording.LEFT_AS_IT_WAS)
-        stays = SecondTry(partial(_has_changed, deed, told.stay), lambda: as_it_is, lambda _: True)
-        return or_rather(message, usual, [stays], work)
+        rather = SecondTry(partial(_has_changed, deed, told.stay), lambda: as_it_is, lambda _: True)
+    elif confirmed or deed.intent is Intent.LEAVE:
+        rather = _in_plain_words(deed, told.changes, alone)
+    else:
+        rather = _on_its_card(message, deeds, deed, told.changes, work)
+    return or_rather(message, usual, [rather], work)
 
-    def anew() -> Reply:
-        if deed.intent is Intent.LEAVE:
-            return alone(_ANOTHER_REASON.format(told.changes[0].value))
-        work.pending.drop(str(message.address))
-        now = [_changed(one, told) if one is deed else one for one in deeds]
-        return together(replace(message, text=""), now, work)
 
-    is_needed = partial(_falls_short, deeds, deed, told.changes)
-    return or_rather(message, usual, [SecondTry(is_needed, anew, partial(_is_good, deed))], work)
+# ---------------------------------------------------------------------- what is in hand
 
 
 def _on_it(card: Pending, message: Message) -> Sequence[Reading]:
@@ -82,17 +78,29 @@ def _on_it(card: Pending, message: Message) -> Sequence[Reading]:
     return () if any(one.intent is Intent.LEAVE for one in readings) else readings
 
 
+def _just_confirmed(message: Message, work: Work) -> list[Reading]:
+    """As far as its card has shown it."""
+    answers = [one for one, _ in work.inbox.answers(str(message.address), message.at - waiting.JUST, 2)]
+    card = answers[1].card if answers[1:] and answers[0].card is None else None
+    if card is None or not (is_its_receipt(answers[0].text, answers[1].text) or _is_its_own(answers[0].text)):
+        return []
+    return list(filter(None, [as_it_was_shown(card.title, dict(card.facts))]))
+
+
+def _is_its_own(receipt: str) -> bool:
+    return replies.is_own_reminder(receipt) or how_it_went.has_logged_a_training(receipt)
+
+
 def _just_done(message: Message, work: Work) -> list[Reading]:
-    if step := last_step.as_it_was_taken(message, work):
+    """A step in a problem, or one that is issued; a study or a leave."""
+    if step := last_step.as_it_was_taken(message, work) or same_branch.as_just_issued(message, work):
         return [step]
     since = message.at - waiting.JUST
-    entry, answer = (
-        work.own.last(message.sender.account, since),
-        work.inbox.last_answer(str(message.address), since),
-    )
-    if entry is None or answer is None or answer[1] != entry.recorded_at:
+    entry = work.own.last(message.sender.account, since)
+    answer = work.inbox.last_answer(str(message.address), since)
+    if entry is None or entry.mark is not None or answer is None or answer[1] != entry.recorded_at:
         return []
-    said = completing.as_said(entry, message) if entry.mark is None else None
+    said = completing.as_said(entry, message)
     return [completing.shown_in_its_place(said, entry)] if said is not None else []
 
 
@@ -102,49 +110,71 @@ def _holds_more(message: Message, deed: Reading, told: OfItsFields, work: Work) 
     rest = [marked(one) for one in told.rest]
     said = [one for one in rest if not is_only_talk(one.words, told.changes)]
     return (
-        any(tells_a_fact(one, told.changes) for one in rest)
+        (deed.intent is Intent.ADD_FINDING and not told.says_so)  # 问题：… is one more
+        or any(tells_a_fact(one, told.changes) for one in rest)
         or any(is_of_another_matter(one, shown_last(message, work)) for one in told.leads)
         or any(is_a_matter(message, one.words) for one in said)
         or any(last_step.is_of_another(message, one, deed, work) for one in (*rest, *map(marked, told.leads)))
     )
 
 
-def _changed(deed: Reading, told: OfItsFields) -> Reading:
-    for one in told.changes:
-        deed = with_value(deed, one.field, one.value)
-    return Reading(deed.intent, {**deed.slots, SHOWN_FIRST: True}) if "item" in deed.slots else deed
+# ---------------------------------------------------------------------- the other answer
 
 
-def _values(usual: Tried, intents: Sequence[Intent], field: Field) -> list[str]:
+def _on_its_card(
+    message: Message, deeds: Sequence[Reading], deed: Reading, changes: Sequence[Change], work: Work
+) -> SecondTry:
+    now = Reading(deed.intent, {**deed.slots, SHOWN_FIRST: True}) if "item" in deed.slots else deed
+    for one in changes:
+        now = with_value(now, one.field, one.value)
+
+    def anew() -> Reply:
+        work.pending.drop(str(message.address))
+        wordless = replace(message, text="")  # or its words would be read into the card once more
+        return together(wordless, [now if one is deed else one for one in deeds], work)
+
+    return SecondTry(partial(_falls_short, deeds, deed, changes), anew, _is_a_card)
+
+
+def _in_plain_words(deed: Reading, changes: Sequence[Change], alone: AnswersAlone) -> SecondTry:
+    """What is on record is put right by its own rules; of a leave's reason only the kind is kept."""
+    words = "，".join(f"{one.field.label}改成{one.value}" for one in changes)
+
+    def has_them(answer: Tried) -> bool:
+        return _is_a_card(answer) and all(how_it_went.shows(answer.reply.text, one.value) for one in changes)
+
+    def is_needed(usual: Tried) -> bool:
+        goes_out = any(one.intent is Intent.NOTIFY is not deed.intent for one in usual.waits)
+        return not usual.wrote and (goes_out or not has_them(usual))
+
+    def is_good(second: Tried) -> bool:
+        is_answered = not second.is_poor and not how_it_went.has_missed_its_point(second.reply.text)
+        return is_answered if deed.intent is Intent.LEAVE else has_them(second)
+
+    return SecondTry(is_needed, lambda: alone(words), is_good)
+
+
+def _is_a_card(answer: Tried) -> bool:
+    return not answer.wrote and how_it_went.is_a_card(answer.reply.text)
+
+
+def _values(usual: Tried, deeds: Sequence[Reading], field: Field) -> list[str]:
     """What the field has on the usual answer's card, where that is of the same deeds."""
-    is_the_same = [one.intent for one in usual.waits] == list(intents) and how_it_went.is_a_card(
-        usual.reply.text
-    )
+    is_the_same = [one.intent for one in usual.waits] == [one.intent for one in deeds] and _is_a_card(usual)
     fields = (each for one in usual.waits for each in fields_of(one) if is_the_same)
-    return [one.now for one in fields if (one.slot, one.called) == (field.slot, field.called)]
+    return [one.now for one in fields if one == replace(field, now=one.now)]
 
 
 def _falls_short(deeds: Sequence[Reading], deed: Reading, changes: Sequence[Change], usual: Tried) -> bool:
-    intents = [one.intent for one in deeds]
-    if intents == [Intent.LEAVE]:
-        return not usual.wrote
-    if intents == [Intent.LOG_STUDY] and usual.wrote:
-        on = date.fromisoformat(deed.slots["date"])
-        has_it = f"内容：{changes[0].value}。" in usual.reply.text
-        return not has_it or not how_it_went.names_the_day(usual.reply.text, on)
+    if deed.intent is Intent.LOG_STUDY and usual.wrote:
+        on, shown = date.fromisoformat(deed.slots["date"]), usual.reply.text
+        return not (how_it_went.shows(shown, changes[0].value) and how_it_went.names_the_day(shown, on))
     others = [one for one in fields_of(deed) if one.now and all(one != each.field for each in changes)]
-    is_done = all(any(map(one.is_done_by, _values(usual, intents, one.field))) for one in changes)
-    return not is_done or any({one.now, ""}.isdisjoint(_values(usual, intents, one)) for one in others)
+    is_done = all(any(map(one.is_done_by, _values(usual, deeds, one.field))) for one in changes)
+    return not is_done or any({one.now, ""}.isdisjoint(_values(usual, deeds, one)) for one in others)
 
 
 def _has_changed(deed: Reading, stay: Sequence[Field], usual: Tried) -> bool:
-    values = ((one.now, _values(usual, [deed.intent], one)) for one in stay)
-    return any(now not in found for now, found in values if found) or (
-        last_step.INSTEAD_OF in deed.slots and [one.intent for one in usual.waits] == [deed.intent]
-    )
-
-
-def _is_good(deed: Reading, second: Tried) -> bool:
-    if deed.intent is Intent.LEAVE:
-        return not second.is_poor and not how_it_went.has_missed_its_point(second.reply.text)
-    return not second.wrote and how_it_went.is_a_card(second.reply.text)
+    if last_step.INSTEAD_OF in deed.slots:
+        return [one.intent for one in usual.waits] == [deed.intent]
+    return any(one.now not in found for one in stay if (found := _values(usual, [deed], one)))

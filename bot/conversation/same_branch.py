@@ -12,6 +12,7 @@ from bot.domain.case import Action, Case
 from bot.domain.people import Role
 from bot.domain.rectification import Item
 from bot.language.cards.card_words import reworded, with_the_right_words
+from bot.language.context.replies import numbers_in
 from bot.language.exactly.gist_slots import is_of_all
 from bot.language.exactly.no_such_branch import unknown_branch
 from bot.language.intents import WRITES, Intent, Reading, Understanding
@@ -97,6 +98,15 @@ def in_other_words(message: Message, said: Said, work: Work) -> Understanding | 
         return None
     words = reworded(said) or with_the_right_words(said, case.item.problem)
     return _anew(case.item, case.item.branch, words) if words and len(numbers) <= 1 else None
+
+
+def as_just_issued(message: Message, work: Work) -> Reading | None:
+    """The one problem that the last answer is the receipt of, to be shown in its own place."""
+    shown = shown_last(message, work) if message.sender.roles else ""
+    case = _issued_last(message, work, LATELY) if shown.startswith("已下达") else None
+    if case is None or not case.open or set(numbers_in(shown)) != {case.item.number}:
+        return None
+    return _anew(case.item, case.item.branch, case.item.problem).readings[0]
 
 
 def _anew(last: Item, branch: str, words: str) -> Understanding:

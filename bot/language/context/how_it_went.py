@@ -211,3 +211,12 @@ def misses_a_name(shown: str) -> bool:
 def begin_alike(one: str, other: str) -> bool:
     """Two receipts are of the same deed."""
     return one.partition("，")[0] == other.partition("，")[0]
+
+
+def has_logged_a_training(shown: str) -> bool:
+    return shown.startswith("已登记培训")
+
+
+def shows(shown: str, value: str) -> bool:
+    """As all of a field's value, or as what it becomes."""
+    return any(f"{before}{value}{behind}" in shown for before in ("：", "改为") for behind in "，。")

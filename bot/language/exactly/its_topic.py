@@ -72,3 +72,18 @@ def with_what_was_done(said: Said, topic: str) -> str:
     if topic in done:
         return done
     return topic + done if _IS_A_PLACE.search(topic) else f"{topic}、{done}"
+
+
+_A_COURSE = phrase(
+    "参加了?(?:一[个期次])?(?P<title>[^，。；： 在了]{2,26}(?:班|培训|轮训))(?=[，。； 0-9共一]|$)"
+)
+
+
+def its_whole_title(said: Said, topic: str) -> str:
+    """部书记培训班, 周在党校参加: a training's title that was cut out at the wrong place."""
+    found = _A_COURSE.search(said.words)
+    title = found["title"] if found else ""
+    is_cut = (
+        title.endswith(topic) and len(title) - len(topic) == 1 and not title.startswith(("的", "完", "个"))
+    )
+    return title if title and (is_cut or "参加" in topic) else topic

@@ -30,6 +30,7 @@ Marked = Callable[[str], Said]
 LONGEST, A_MESSAGE = 120, 5
 _ARROW = phrase(" ?(?:→|➡|[-=]>) ?")
 _CROSSED_OUT = phrase("([^，。 ]{2,20}) ?[❌✗✘×]\ufe0f?[， ]*([^，。 ]{2,20}?) ?[✅✔✓√⭕]")
+_SAYS_SO = phrase(f"{WRONG}|[改换写]|不是|更正|修正|调整|应[该当为是]")
 _LEADS_UP = phrase(f"(?:(?<![^{PAUSES}])[^{PAUSES}]{{1,9}})?$")
 _A_FACE = phrase("[\U0001f300-\U0001faff]+")
 _MAY_BE_ONE = phrase(
@@ -62,6 +63,8 @@ class OfItsFields:
     rest: list[str]
     leads: list[str]
     """What stands before a field's name in its clause: 给七支部的."""
+    says_so: bool
+    """That something is wrong, or is to be changed."""
 
 
 def may_be_of_a_field(typed: str) -> bool:
@@ -84,7 +87,12 @@ def of_its_fields(typed: str, fields: Sequence[Field], marked: Marked) -> OfItsF
         changes.append(Change(*found, 0, 0))
         rest = "，".join(one for one in clauses_of(rest) if not marked(one).first(NAME))
     stay = [one for one in stay if all(one != each.field for each in changes)]
-    return OfItsFields(changes, stay, clauses_of(rest), [one[0] for one in leads if one and one[0]])
+    says_so = _SAYS_SO.search(
+        "，".join([rest, *(text[one.start : one.end].replace(one.value, "") for one in changes)])
+    )
+    return OfItsFields(
+        changes, stay, clauses_of(rest), [one[0] for one in leads if one and one[0]], bool(says_so)
+    )
 
 
 _ANOTHER_CHANGE = phrase(
@@ -110,14 +118,15 @@ def is_only_talk(clause: str, changes: Sequence[Change]) -> bool:
     return is_told or len(clause) < A_DEED
 
 
+_ONE_MORE = phrase("还有|另[外一]|再[加补添来有]|[加补添][个一上]|第[二三]|下一|下次")
 _A_MATTER = phrase(
     "请假|党[费课日]|谈[心话]|志愿|培训|[自补]学|周五学习|延期|异议|退回|提醒|通知|转告|支委会|党员大会|小组会|生活会"
 )
 
 
 def is_of_another_matter(lead: str, shown: str) -> bool:
-    """请假理由是… after a request for more time."""
-    return any(one not in shown for one in _A_MATTER.findall(lead))
+    """请假理由是… after a request for more time; 还有个议题是…."""
+    return _ONE_MORE.search(lead) is not None or any(one not in shown for one in _A_MATTER.findall(lead))
 
 
 def _without(text: str, changes: Sequence[Change]) -> str:

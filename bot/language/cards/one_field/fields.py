@@ -1,7 +1,8 @@
 """The fields of a deed that hold free words or a person, and what people call them."""
 
 import re
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
 from enum import Enum, auto
 
 from bot.language.intents import Intent, Reading
@@ -21,49 +22,53 @@ class Holds(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """`now` is its value; of a person, the name."""
+    """`label` is its plainest name. `now` is its value; of a person, the name."""
 
     slot: str
+    label: str
     holds: Holds
     called: re.Pattern[str]
     now: str = ""
 
 
-def _field(slot: str, holds: Holds, called: str) -> Field:
-    return Field(slot, holds, phrase(called))
+def _field(slot: str, label: str, holds: Holds, called: str) -> Field:
+    return Field(slot, label, holds, phrase(called))
 
 
 _WHY = "(?:理由|原因|事由|缘由)"
 _WHAT_IT_SAYS = "内容|正文|[那这]句话|(?<![^，。 把的])(?:话|词儿?)"
 _TRAINING = _field(
-    "topic", Holds.TITLE, "班次|班名|(?:培训)?班?的?(?:名称|全[称名])|班的?名字|主题|题目|(?:培训)?内容"
+    "topic",
+    "班次",
+    Holds.TITLE,
+    "班次|班名|(?:培训)?班?的?(?:名称|全[称名])|班的?名字|主题|题目|(?:培训)?内容",
 )
-_SERVICE = _field("topic", Holds.TITLE, "主题|(?:活动|服务)?的?(?:名称|内容|项目)|题目")
-_STUDY = _field("topic", Holds.TITLE, "(?:自?学习?的?)?(?:内容|东西)|学的啥|书名|篇目|题目|主题")
+_SERVICE = _field("topic", "主题", Holds.TITLE, "主题|(?:活动|服务)?的?(?:名称|内容|项目)|题目")
+_STUDY = _field("topic", "内容", Holds.TITLE, "(?:自?学习?的?)?(?:内容|东西)|学的啥|书名|篇目|题目|主题")
 _OF_A_MEETING = (
-    _field("topic", Holds.TITLE, "主题(?!党日|教育)|题目|议题|(?<![议习])内容"),
-    _field("place", Holds.TITLE, "地点|地方|场地|会场"),
-    _field("lecturer", Holds.PERSON, "主讲人?|[讲授]课的?人|谁来?讲"),
-    _field("chair", Holds.PERSON, "主持的?人?|谁主持"),
-    _field("recorder", Holds.PERSON, "记录[人员]?|谁记的?"),
+    _field("topic", "主题", Holds.TITLE, "主题(?!党日|教育)|题目|议题|(?<![议习])内容"),
+    _field("place", "地点", Holds.TITLE, "地点|地方|场地|会场"),
+    _field("lecturer", "主讲人", Holds.PERSON, "主讲人?|[讲授]课的?人|谁来?讲"),
+    _field("chair", "主持人", Holds.PERSON, "主持的?人?|谁主持"),
+    _field("recorder", "记录人", Holds.PERSON, "记录[人员]?|谁记的?"),
 )
-_REMINDER = _field("note", Holds.NOTE, f"提醒的?(?:内容|话|事[情儿项]?)|{_WHAT_IT_SAYS}")
-_MESSAGE = _field(WORDS, Holds.MESSAGE, _WHAT_IT_SAYS)
-_RECIPIENT = _field("names", Holds.PERSON, "(?:接?收|收件)的?人|对象|给谁")
+_REMINDER = _field("note", "内容", Holds.NOTE, f"提醒的?(?:内容|话|事[情儿项]?)|{_WHAT_IT_SAYS}")
+_MESSAGE = _field(WORDS, "内容", Holds.MESSAGE, _WHAT_IT_SAYS)
+_RECIPIENT = _field("names", "接收人", Holds.PERSON, "(?:接?收|收件)的?人|对象|给谁")
 _ACCOUNT = "(?:整改|完成)?(?:情况(?:说明)?|说明|结果)|(?:整改|汇报|提交)?的?内容|[咋怎]么?改的|做了[啥什]么?"
 _BY_INTENT = {
     Intent.PLAN_MEETING: _OF_A_MEETING,
     Intent.LOG_MEETING: _OF_A_MEETING,
     Intent.LOG_STUDY: (_STUDY,),
-    Intent.LEAVE: (_field("reason", Holds.TITLE, f"{_WHY}|为[啥什]么?请假"),),
-    Intent.ADD_FINDING: (_field("text", Holds.NOTE, "问题的?(?:描述|表述|内容)?|描述|表述|内容"),),
-    Intent.EXTEND_ITEM: (_field("note", Holds.NOTE, f"{_WHY}|为[啥什]么?延期"),),
-    Intent.OBJECT_ITEM: (_field("note", Holds.NOTE, f"{_WHY}|依据|意见|异议的?(?:内容|说[明法])"),),
-    Intent.RETURN_ITEM: (_field("note", Holds.NOTE, f"{_WHY}|意见|退回的?要求|要补的|[那这]句话"),),
-    Intent.SUBMIT_ITEM: (_field("note", Holds.NOTE, _ACCOUNT),),
+    Intent.LEAVE: (_field("reason", "请假理由", Holds.TITLE, f"{_WHY}|为[啥什]么?请假"),),
+    Intent.ADD_FINDING: (_field("text", "问题", Holds.NOTE, "问题的?(?:描述|表述|内容)?|描述|表述|内容"),),
+    Intent.EXTEND_ITEM: (_field("note", "理由", Holds.NOTE, f"{_WHY}|为[啥什]么?延期"),),
+    Intent.OBJECT_ITEM: (_field("note", "理由", Holds.NOTE, f"{_WHY}|依据|意见|异议的?(?:内容|说[明法])"),),
+    Intent.RETURN_ITEM: (_field("note", "理由", Holds.NOTE, f"{_WHY}|意见|退回的?要求|要补的|[那这]句话"),),
+    Intent.SUBMIT_ITEM: (_field("note", "整改情况", Holds.NOTE, _ACCOUNT),),
     Intent.PLAN_ITEM: (
-        _field("note", Holds.NOTE, "措施|办法"),
-        _field("name", Holds.PERSON, "(?:责任|负责|牵头)的?人|[负牵][责头]的|谁(?:负责|牵头)"),
+        _field("note", "措施", Holds.NOTE, "措施|办法"),
+        _field("name", "责任人", Holds.PERSON, "(?:责任|负责|牵头)的?人|[负牵][责头]的|谁(?:负责|牵头)"),
     ),
 }
 _ALL = (*(one for some in _BY_INTENT.values() for one in some), _TRAINING, _SERVICE, _REMINDER, _RECIPIENT)
@@ -77,12 +82,30 @@ def fields_of(deed: Reading) -> list[Field]:
         now = deed.slots.get(one.slot) or "" if deed.intent is not Intent.LEAVE else ""
         is_one_of_many = one.slot == "topic" and deed.slots.get("more_topics")
         if not is_one_of_many and (isinstance(now, str) or len(now) == 1):
-            found.append(Field(one.slot, one.holds, one.called, now if isinstance(now, str) else now[0]))
+            found.append(replace(one, now=now if isinstance(now, str) else now[0]))
     return found
 
 
 def with_value(deed: Reading, field: Field, value: str) -> Reading:
     return Reading(deed.intent, {**deed.slots, field.slot: [value] if field.slot == "names" else value})
+
+
+_OF_THEIR_CARDS = {
+    "培训": Reading(Intent.LOG_ACTIVITY, {"activity": "training"}),
+    "志愿服务": Reading(Intent.LOG_ACTIVITY, {"activity": "volunteering"}),
+    "提醒您": Reading(Intent.NOTIFY, {"what": "remind_me"}),
+}
+
+
+def as_it_was_shown(title: str, facts: Mapping[str, str]) -> Reading | None:
+    """The fields of a card that is gone: of a training, a service, a reminder, a plan or a meeting."""
+    title = title.removeprefix("请确认：")
+    is_a_meeting = (title.startswith("预告") or "应到" in facts) and "、" not in title
+    deed = _OF_THEIR_CARDS.get(title) or (Reading(Intent.LOG_MEETING) if is_a_meeting else None)
+    if deed is None or "、" in facts.get("主题", "") * is_a_meeting:
+        return None
+    told = {one.slot: facts.get(one.label.removesuffix("人"), "") for one in _of_its_kind(deed)}
+    return Reading(deed.intent, {**deed.slots, **told})
 
 
 def _of_its_kind(deed: Reading) -> tuple[Field, ...]:
