@@ -25,7 +25,13 @@ from bot.language.exactly.its_note import (
     as_measures,
     ground_of_an_objection,
 )
-from bot.language.exactly.its_topic import its_whole_title, what_it_names, what_it_was_for, with_what_was_done
+from bot.language.exactly.its_topic import (
+    its_whole_title,
+    only_points_at_it,
+    what_it_names,
+    what_it_was_for,
+    with_what_was_done,
+)
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import SAID, SHOWN_FIRST, Intent
 from bot.language.marking.deed_cues import DeedCue
@@ -88,6 +94,10 @@ def as_it_is_meant(message: Message) -> Message:
             message, intent=Intent.NOTIFY, slots={"what": "make_up", "names": [message.slots["name"]]}
         )
     message = message if message.answers else _with_its_own_words(message)
+    if message.intent in (Intent.LOG_MEETING, Intent.AMEND) and only_points_at_it(
+        message.slots.get("topic") or ""
+    ):
+        message = replace(message, slots=reading(message.intent, **{**message.slots, "topic": None}).slots)
     if message.intent is Intent.LOG_ACTIVITY and "topic" in message.slots:
         said, topic = message.reader.marked(message.said, message.sender, message.at), message.slots["topic"]
         is_a_training = message.slots.get("activity") == "training"

@@ -24,10 +24,18 @@ from bot.language.cards.one_field.changes import (
     of_its_fields,
     tells_a_fact,
 )
-from bot.language.cards.one_field.fields import Field, as_it_was_shown, fields_of, with_value
+from bot.language.cards.one_field.fields import (
+    Field,
+    Holds,
+    as_it_was_shown,
+    fields_of,
+    with_its_facts,
+    with_value,
+)
 from bot.language.context import how_it_went, replies
 from bot.language.context.by_the_card import is_its_receipt
 from bot.language.intents import SHOWN_FIRST, Intent, Reading
+from bot.language.slots.nudging import WORDS
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
@@ -52,8 +60,10 @@ def answered(
     confirmed = _just_confirmed(message, work) if card is None else []
     deeds = _on_it(card, message) if card is not None else confirmed or _just_done(message, work)
     marked = partial(message.reader.marked, speaker=message.sender, at=message.at)
-    each = [(one, of_its_fields(typed, fields_of(one), marked)) for one in deeds if fields_of(one)]
-    meant = [(one, told) for one, told in each if told.changes or (told.stay and not confirmed)]
+    had_its_yes = bool(confirmed) or (card is None and any(one.intent is Intent.ADD_FINDING for one in deeds))
+    fields = with_its_facts if had_its_yes else fields_of
+    each = [(one, of_its_fields(typed, fields(one), marked)) for one in deeds if fields(one)]
+    meant = [(one, told) for one, told in each if told.changes or (told.stay and not had_its_yes)]
     if len(meant) != 1 or (meant[0][1].changes and _holds_more(message, *meant[0], work)):
         return usual()
     if not may_write:
@@ -62,10 +72,14 @@ def answered(
     if not told.changes:
         as_it_is = Reply(waiting.keeps_waiting(card) if card is not None else wording.LEFT_AS_IT_WAS)
         rather = SecondTry(partial(_has_changed, deed, told.stay), lambda: as_it_is, lambda _: True)
-    elif confirmed or deed.intent is Intent.LEAVE:
+    elif (
+        confirmed or deed.intent is Intent.LEAVE or any(one.field.holds is Holds.FACT for one in told.changes)
+    ):
         rather = _in_plain_words(deed, told.changes, alone)
     else:
         rather = _on_its_card(message, deeds, deed, told.changes, work)
+    if card is None and not told.says_so:  # 措施是…, after 李娜负责, may be the next step
+        rather = replace(rather, is_needed=partial(_unless_it_wrote, rather.is_needed))
     return or_rather(message, usual, [rather], work)
 
 
@@ -93,7 +107,7 @@ def _is_its_own(receipt: str) -> bool:
 
 def _just_done(message: Message, work: Work) -> list[Reading]:
     """A step in a problem, or one that is issued; a study or a leave."""
-    if step := last_step.as_it_was_taken(message, work) or same_branch.as_just_issued(message, work):
+    if step := last_step.as_it_was_taken(message, work) or same_branch.as_it_was_issued(message, work):
         return [step]
     since = message.at - waiting.JUST
     entry = work.own.last(message.sender.account, since)
@@ -141,10 +155,12 @@ def _in_plain_words(deed: Reading, changes: Sequence[Change], alone: AnswersAlon
     words = "，".join(f"{one.field.label}改成{one.value}" for one in changes)
 
     def has_them(answer: Tried) -> bool:
-        return _is_a_card(answer) and all(how_it_went.shows(answer.reply.text, one.value) for one in changes)
+        values = (one.value for one in changes if one.field.holds is not Holds.FACT)
+        puts_right = _is_a_card(answer) and all(one.intent is not Intent.REVOKE for one in answer.waits)
+        return puts_right and all(how_it_went.shows(answer.reply.text, one) for one in values)
 
     def is_needed(usual: Tried) -> bool:
-        goes_out = any(one.intent is Intent.NOTIFY is not deed.intent for one in usual.waits)
+        goes_out = any(WORDS in one.slots for one in usual.waits)
         return not usual.wrote and (goes_out or not has_them(usual))
 
     def is_good(second: Tried) -> bool:
@@ -152,6 +168,10 @@ def _in_plain_words(deed: Reading, changes: Sequence[Change], alone: AnswersAlon
         return is_answered if deed.intent is Intent.LEAVE else has_them(second)
 
     return SecondTry(is_needed, lambda: alone(words), is_good)
+
+
+def _unless_it_wrote(is_needed: Callable[[Tried], bool], usual: Tried) -> bool:
+    return not usual.wrote and is_needed(usual)
 
 
 def _is_a_card(answer: Tried) -> bool:

@@ -12,6 +12,7 @@ from bot.domain.case import Action, Case
 from bot.domain.people import Role
 from bot.domain.rectification import Item
 from bot.language.cards.card_words import reworded, with_the_right_words
+from bot.language.cards.one_field.fields import its_number_first
 from bot.language.context.replies import numbers_in
 from bot.language.exactly.gist_slots import is_of_all
 from bot.language.exactly.no_such_branch import unknown_branch
@@ -37,6 +38,8 @@ IN_PLACE_OF = "in_place_of"
 def at_the_same_branch(message: Message, understanding: Understanding, work: Work) -> Understanding | None:
     """The findings with the branch, and 同样期限, that they leave out; the card shows it before anything is written."""
     (first, *others) = understanding.readings or (Reading(Intent.OTHER),)
+    if first.intent is Intent.QUERY_STANDING and [one.intent for one in others] == [Intent.QUERY_GAP]:
+        return _of_the_same(message, first, others[0])
     if (
         first.intent is Intent.GRADE
         and "branch" not in first.slots
@@ -73,6 +76,15 @@ def one_more_fault(
     return message.reader.read(sentence, message.sender, message.at)
 
 
+def _of_the_same(message: Message, points: Reading, gap: Reading) -> Understanding | None:
+    """三支部多少分，能评上五星不: the second half is not of the asker's own branch."""
+    said = message.reader.marked(message.text, message.sender, message.at)
+    branch, named = points.slots.get("branch"), set(said.values(BRANCH))
+    if named != {branch} or branch in (ALL, gap.slots.get("branch")) or said.names_own_branch():
+        return None
+    return Understanding((points, Reading(gap.intent, {**gap.slots, "branch": branch})))
+
+
 def at_the_wrong_branch(
     message: Message, understanding: Understanding, said: Said, work: Work
 ) -> Understanding | None:
@@ -100,11 +112,14 @@ def in_other_words(message: Message, said: Said, work: Work) -> Understanding | 
     return _anew(case.item, case.item.branch, words) if words and len(numbers) <= 1 else None
 
 
-def as_just_issued(message: Message, work: Work) -> Reading | None:
-    """The one problem that the last answer is the receipt of, to be shown in its own place."""
-    shown = shown_last(message, work) if message.sender.roles else ""
-    case = _issued_last(message, work, LATELY) if shown.startswith("已下达") else None
-    if case is None or not case.open or set(numbers_in(shown)) != {case.item.number}:
+def as_it_was_issued(message: Message, work: Work) -> Reading | None:
+    """To be shown in its own place: his problem whose number he begins with, else the one that he has just had the receipt of."""
+    if not message.sender.roles:
+        return None
+    number, shown = its_number_first(message.text), shown_last(message, work)
+    numbers = {number} if number else set(numbers_in(shown) if shown.startswith("已下达") else ())
+    case = work.cases.get(numbers.pop()) if len(numbers) == 1 else None
+    if case is None or not case.being_worked_on or case.inspector != message.sender.account:
         return None
     return _anew(case.item, case.item.branch, case.item.problem).readings[0]
 

@@ -71,6 +71,7 @@ _CHANGES = tuple(
 _NOT_THOSE_NAMED = phrase(
     ".*[，。 ](?:[这那][两几三][位个]人?|[他她]们?[俩仨]?)(?:同志)?就?(?:不[必用要]|别)再?(?:通知|发|告诉)了?[吧啊。]*"
 )
+_WHY_NOT_HIM = phrase(f"{_HIM}都?{_NEEDS_NONE}的?[啊哈。]*")
 _OF_SENDING = phrase(_TO)
 _IN_ITS_PLACE = phrase("(?:不对，?){0,2}(?:改[成为]|换成|应该是)：([\\s\\S]{2,300})")
 _ONE_MORE = phrase(
@@ -105,7 +106,7 @@ def readdressed(said: Said, card: Reading) -> Reading | None:
         return Reading(card.intent, to_these(card.slots, circles_of(card.slots), but)) if are_many else None
     whom: _Whom | None = _Whom(circles_of(card.slots), card.slots.get(BUT, ()))
     at = 0
-    while whom is not None and at < len(said.words):
+    while whom is not None and at < len(said.words) and not (at and _WHY_NOT_HIM.fullmatch(said.words, at)):
         whom, at = _next_change(said, at, whom, card.slots[WORDS])
     if whom is None or not whom.circles or not at:
         return None

@@ -32,7 +32,7 @@ from bot.language.exactly.one_duty import of_one_duty
 from bot.language.exactly.order_to_tell import MAY_BE_AN_ORDER
 from bot.language.exactly.our_words import what_a_word_means
 from bot.language.exactly.plain_reminder import MAY_BE_A_REMINDER, plain_reminder
-from bot.language.exactly.points_given import MAY_GIVE_POINTS, points_given
+from bot.language.exactly.points_given import MAY_GIVE_POINTS, is_of_several_parts, points_given
 from bot.language.exactly.put_off import MAY_BE_PUT_OFF, with_its_moment
 from bot.language.exactly.relaying import passed_on
 from bot.language.exactly.side_by_side import with_its_lecturer
@@ -134,6 +134,8 @@ class Closely:
             return Understanding(talks, found.asked or Asked(shall_i(talks[0])))
         if not plainly.stands:
             return with_its_deed(self.marked(text), found, self._part) if may_need_two(text) else found
+        if (sheet := self._points(text)) is not None and is_of_several_parts(sheet):
+            return sheet  # the figure of the second part takes nothing back
         is_shown = plainly.readings[0].intent in WRITES and plainly.question == shall_i(plainly.readings[0])
         is_shown = is_shown and not self.whole(text).puts_a_question
         plainly = replace(plainly, asked=None) if is_shown else plainly  # a card asks that, and tells more

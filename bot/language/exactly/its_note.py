@@ -121,7 +121,7 @@ def as_measures(said: Said, note: str) -> str:
 
 def as_a_remark(_said: Said, note: str) -> str:
     """Beside points: 七支部的 has lost its branch."""
-    return note.removeprefix("的")
+    return "" if note in ("不对", "错了", "不是") else note.removeprefix("的")
 
 
 _WHAT_WAS_SAID = phrase(

@@ -87,3 +87,13 @@ def its_whole_title(said: Said, topic: str) -> str:
         title.endswith(topic) and len(title) - len(topic) == 1 and not title.startswith(("的", "完", "个"))
     )
     return title if title and (is_cut or "参加" in topic) else topic
+
+
+_ONLY_POINTS_AT_IT = phrase(
+    "(?:[都均]|全部)?(?:已经?)?(?:研究|讨论|审议|完成|进行)[了过完毕]*|(?:沿用|同|按照?|[跟和]|照)[^，。]{0,2}(?:预告|原定|原来|通知)[^，。]{0,8}"
+)
+
+
+def only_points_at_it(topic: str) -> bool:
+    """两项议题均已研究, 主题沿用预告的: that is said of a meeting's topic, and is none."""
+    return _ONLY_POINTS_AT_IT.fullmatch(topic) is not None

@@ -22,13 +22,20 @@ _LEAVES_WORD = "说清楚|留个?言|打个招呼|汇报|请示|道个歉|这么
 _BEGINS = f"(?:^|(?<=[{PAUSES}])|(?<![跟和给问诉烦谢])(?=[你您]|[帮替]我|麻烦|劳驾|然后|还有你|再跟|跟[他她]说|顺便|哦?对了|并[告请提让叫]))"
 _ORDER = phrase(
     f"{_BEGINS}{_PLEASE}(?:(?:(?P<urges>{_URGES})|{TELLS}|嘱咐|告|[发带传]给|[带捎传][个句]?话儿?给|[转回](?={HIM}[：一])|(?P<asks>问一?问|问|请示)){_ONCE}?{_WHOM}"
-    f"|[跟给和向同对]{_WHOM}(?:{_LEAVES_WORD}|{SAYS}|(?P<urges_him>{_URGES}))"
+    f"|[跟给和向同对]{_WHOM}(?:{_LEAVES_WORD}|{SAYS}|(?P<urges_him>{_URGES})|(?P<asks_him>询问|打听))"
     f"|{_WHOM}那[边里儿]{_PLEASE}(?:(?P<urges_there>{_URGES})|{TELLS}|{SAYS}|{_LEAVES_WORD})"
     f"|(?P<has>[让叫喊请]|(?<=[{PAUSES}])要){_WHOM})"
     f"(?![的和跟与及、了过{HIM}]|那边|说的|[他她]们){_ONCE}?(?:{ENDS}(?=[{PAUSES}]|就说|$))?[{PAUSES}]*(?:就?说(?![一说明清])[，： ]?)?"
 )
 _THEIR_SECRETARY = phrase("(?:[他她]们|该)(?:支部)?的?书记")
-_WAYS = {"urges": "urges", "urges_him": "urges", "urges_there": "urges", "asks": "asks", "has": "has"}
+_WAYS = {
+    "urges": "urges",
+    "urges_him": "urges",
+    "urges_there": "urges",
+    "asks": "asks",
+    "asks_him": "asks",
+    "has": "has",
+}
 
 
 @dataclass(frozen=True, slots=True)

@@ -28,7 +28,7 @@ _GIVEN = phrase(
 _ONLY_TOLD = phrase(
     "告诉|转告|通知|发现问题：|(?<!满意)(?<!合格)率[^，。]{0,6}%|[吗么？]|为[啥什]|怎么|咋|扣[了的过]|被扣|去年|上次|申诉|复核|等会|算了|分半"
 )
-_TURNS = phrase("不对|不是|(?<!整)改")
+_TURNS = phrase("不对|不是|[说打]错|(?<!整)改")
 _CLAUSE = phrase("[^，。；\n]+")
 _LEADS_TO_IT = phrase("(?:[和跟、，；。 都也就给打评得]|这项)*")
 _ALL_ITS_PARTS = phrase("[都各每全均]")
@@ -77,6 +77,12 @@ def points_given(said: Said, read: Callable[[str], Understanding]) -> Understand
             return None
         found = readings_of([*rows[:-1], _remarked(last, remark)])
     return Understanding(tuple(found), None if rows[0].branches else Asked(which_branch()))
+
+
+def is_of_several_parts(points: Understanding) -> bool:
+    """And of each only once."""
+    parts = [(one.slots.get("branch"), one.slots.get("part")) for one in points.readings]
+    return len({part for _, part in parts}) > 1 and len(set(parts)) == len(parts)
 
 
 _ALSO_FOUND = phrase(

@@ -20,14 +20,14 @@ from bot.language.cards.one_field.value import (
     value_at,
 )
 from bot.language.marking import mood
-from bot.language.marking.marks import BRANCH, DAY, LENGTH, NAME, NUMBER, TIME
+from bot.language.marking.marks import BRANCH, DAY, LENGTH, NAME, NUMBER, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.normalise import clean
 from bot.language.text.secrecy import without_numbers
 
 Marked = Callable[[str], Said]
-LONGEST, A_MESSAGE = 120, 5
+LONGEST, A_MESSAGE, A_TITLE = 120, 5, 6
 _ARROW = phrase(" ?(?:→|➡|[-=]>) ?")
 _CROSSED_OUT = phrase("([^，。 ]{2,20}) ?[❌✗✘×]\ufe0f?[， ]*([^，。 ]{2,20}?) ?[✅✔✓√⭕]")
 _SAYS_SO = phrase(f"{WRONG}|[改换写]|不是|更正|修正|调整|应[该当为是]")
@@ -49,9 +49,12 @@ class Change:
     put_in: str = ""
 
     def is_done_by(self, value: str) -> bool:
-        """Of a part, where it begins and ends may be judged otherwise."""
+        """Where a part begins and ends may be judged otherwise, and so may where a title ends."""
+        mine, other = ("".join(clauses_of(one.replace("、", "，"))) for one in (self.value, value))
+        if self.field.holds is Holds.TITLE and mine.startswith(other) and len(other) >= A_TITLE:
+            return value != self.field.now
         is_as_good = bool(self.put_in) and self.put_in in value and value != self.field.now
-        return value == self.value or (is_as_good and set(value) <= {*self.field.now, *self.put_in})
+        return mine == other or (is_as_good and set(value) <= {*self.field.now, *self.put_in})
 
 
 @dataclass(frozen=True, slots=True)
@@ -188,6 +191,8 @@ def _asks(told: str, behind: str) -> bool:
     return mood.asks(told) or behind.startswith("？") or told.endswith("是吧") or is_only_a_remark
 
 
+_IS_ONE_MORE = phrase("也[要得]|[写加补]上|还有|都要|沿用|照旧|一样")
+_A_MOMENT = phrase(f"(?:{DAY}|{PART}|{TIME})+前?")
 _AROUND_A_PLACE = phrase("^[在到去]|(?<=[室厅庭楼馆心])[去开的]+$")
 _ONLY_FACTS = phrase(f"(?:{DAY}|{TIME}|{NUMBER}|{LENGTH}|{BRANCH}|{NAME}|[前的到 ，、]|之前|以前)+")
 
@@ -197,8 +202,12 @@ def _as_its_value(words: str, field: Field, marked: Marked) -> str:
     said = marked(words := _AROUND_A_PLACE.sub("", words) if field.slot == "place" else words)
     if field.holds is Holds.PERSON:
         return people.only_name(said)
+    if field.holds is Holds.FACT:
+        return words if _A_MOMENT.fullmatch(said.text) else ""
     shortest = min(A_MESSAGE, len(field.now)) if field.holds is Holds.MESSAGE else SHORTEST
     is_too_long = field.holds is Holds.TITLE and len(words) > LONGEST_TITLE
+    if _IS_ONE_MORE.search(words) and field.holds is Holds.TITLE:
+        return ""
     if len(words) < shortest or is_too_long or _ONLY_FACTS.fullmatch(said.text) or words in field.now:
         return ""
     return without_numbers(words)

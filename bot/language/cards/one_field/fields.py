@@ -18,6 +18,8 @@ class Holds(Enum):
     MESSAGE = auto()
     """Some clauses for other people, who are spoken to as we are."""
     PERSON = auto()
+    FACT = auto()
+    """A day or an hour. While a card waits they have rules of their own."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +73,17 @@ _BY_INTENT = {
         _field("name", "责任人", Holds.PERSON, "(?:责任|负责|牵头)的?人|[负牵][责头]的|谁(?:负责|牵头)"),
     ),
 }
-_ALL = (*(one for some in _BY_INTENT.values() for one in some), _TRAINING, _SERVICE, _REMINDER, _RECIPIENT)
+_WHEN = (_field("date", "日期", Holds.FACT, "日期|日子"), _field("time", "时间", Holds.FACT, "时间|钟点"))
+_TERM = _field("due_on", "期限", Holds.FACT, "期限|时限")
+_ALL = (
+    *_WHEN,
+    _TERM,
+    *(one for some in _BY_INTENT.values() for one in some),
+    _TRAINING,
+    _SERVICE,
+    _REMINDER,
+    _RECIPIENT,
+)
 MAY_NAME_ONE = phrase("|".join(dict.fromkeys(one.called.pattern for one in _ALL)))
 
 
@@ -84,6 +96,11 @@ def fields_of(deed: Reading) -> list[Field]:
         if not is_one_of_many and (isinstance(now, str) or len(now) == 1):
             found.append(replace(one, now=now if isinstance(now, str) else now[0]))
     return found
+
+
+def with_its_facts(deed: Reading) -> list[Field]:
+    """Of what has had its yes."""
+    return [*fields_of(deed), *((_TERM,) if deed.intent is Intent.ADD_FINDING else _WHEN)]
 
 
 def with_value(deed: Reading, field: Field, value: str) -> Reading:
@@ -116,3 +133,14 @@ def _of_its_kind(deed: Reading) -> tuple[Field, ...]:
     if WORDS in deed.slots:
         return (_MESSAGE, _RECIPIENT) if deed.slots.get("names") else (_MESSAGE,)
     return (_REMINDER,) if deed.slots.get("what") == "remind_me" else ()
+
+
+_BY_ITS_NUMBER = phrase(
+    "(?:把|刚才)?的?([0-9]{1,3})号(?=的?(?:问题)?的?(?:描述|表述|内容)|的?问题(?:[改换写]成|改为))"
+)
+
+
+def its_number_first(words: str) -> str:
+    """9号的问题描述改成…"""
+    found = _BY_ITS_NUMBER.match(words)
+    return found[1] if found else ""

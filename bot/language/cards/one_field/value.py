@@ -9,7 +9,7 @@ from bot.language.phrase import phrase
 PAUSES, SOFT = "，。；！？~… \n", "啊吧哈呀哦啦咯呗嘛咧喔哒撒诶叭"
 A_REMARK, SHORTEST, LONGEST_TITLE = 14, 2, 30
 WRONG = (
-    "我?给?(?:[写填说讲记念整搞弄打听输录选看报]得?|表述)?"
+    "我?给?(?:[写填说讲记念整搞弄打听输录选看报发]得?|表述)?"
     "(?:错[了咗掉]*(?![误题案别])|岔劈?了|[差少多]了|串行?了|混了|不对了?|有误|欠妥|不确(?![定认])|变了|不行"
     "|不[太够]?(?:准确?|全[乎面]?|完整|合适|妥当?|严谨|清楚|正规)|没[写说][全对清准]楚?|少[写说讲]了(?:一.)?|漏字?了)"
     "|[写说讲]得(?:[太忒]|有点儿?)[^，。 了]{1,3}了?|[太忒][^，。 了]{1,3}了"
@@ -19,7 +19,7 @@ _TO_BE_MENDED = (
     "|[写说]?得?再?(?:具体|详?细|清楚|正规|正式|完整|规范|实在?|全|简单|简短|客气)一?(?:点儿?|些)|按[^，。 ]{2,6}[来写](?=[，： ])"
 )
 BECOMES = (
-    "(?:[改换写填记弄定]|修[改正]|更正|调整|补正|变更|更换)(?:[成做作]|为(?!民|群众))|改[叫用由]|[应实]为"
+    "(?:应?[改换写填记弄定]|修[改正]|更正|调整|补正|变更|更换)(?:[成做作]|为(?!民|群众))|改[叫用由]|[应实]为"
 )
 IS = "(?:其实|实际上?|应[该当]?|[该得就])?(?:是(?![不否])|系(?![统列]))|得?叫"
 _TOKENS = {
@@ -35,7 +35,7 @@ _TOKEN = phrase("|".join(f"(?P<{name}>{words})" for name, words in _TOKENS.items
 _ONCE_MORE = phrase(f"(?:[：， ]|{BECOMES})*")
 _SAYS_OF_IT = phrase("[得的不]|这么|那么")
 _BEHIND_A_REMARK = phrase(
-    f"[^{PAUSES}：“]{{2,{A_REMARK}}}?(?:[{PAUSES}]+(?:[^{PAUSES}]{{1,5}}的|现在)?|(?=现在|应该是|{BECOMES})(?:现在)?|的(?=是))(?:{IS}|{BECOMES}|就写)"
+    f"[^{PAUSES}：“]{{2,{A_REMARK}}}?(?:[{PAUSES}]+(?:[^{PAUSES}]{{1,5}}[的上里]|现在)?|(?=现在|应该是|{BECOMES})(?:现在)?|[的上里](?=是))(?:{IS}|{BECOMES}|就写)"
 )
 
 
@@ -44,6 +44,8 @@ def begins(text: str, at: int, field: Field) -> int | None:
     found, is_to_change = None, False
     while token := field.called.match(text, at) or _TOKEN.match(text, at):
         kind, at = token.lastgroup, token.end()
+        if token[0] == "写上" and field.now and field.holds is not Holds.TITLE:
+            return None  # beside what is there
         if kind in ("leads", "is"):
             return None if kind == "is" and _SAYS_OF_IT.match(text, at) else at + len(_lead(text, at))
         is_to_change = is_to_change or kind in ("wrong", "mend")
@@ -109,17 +111,35 @@ def value_at(text: str, start: int, field: Field, ends: Sequence[int] = ()) -> t
     if quoted := _QUOTED.match(text, start):
         return quoted[1], quoted.end()
     limit, end = min((one for one in ends if one > start), default=len(text)), start
-    for clause in _CLAUSE.finditer(text, start, limit):
-        if end > start and is_talk(clause[0], field, text[start:end]):
+    clauses = list(_CLAUSE.finditer(text, start, limit))
+    for at, clause in enumerate(clauses):
+        if at and not _goes_on([one[0] for one in clauses[at:]], field, text[start:end]):
             break
         close = _its_close(clause, field, is_first=end == start)
         end = close.start() if close else clause.end()
         has_asked = field.holds is Holds.NOTE and text.startswith("？", end)
-        if close or has_asked or field.holds in (Holds.TITLE, Holds.PERSON):
+        if close or has_asked or field.holds in (Holds.PERSON, Holds.FACT) or field.slot == "place":
             break
     value = text[start:end].strip(f"{PAUSES}：、")
     is_a_title = value.startswith("《") and value.find("》") == len(value) - 1
     return value[1:-1] if is_a_title else value, end
+
+
+_IS_NO_HALF = phrase(
+    f"[了的吗呢？{SOFT}]$|[是不没我你他她也都就还再请改换0-9]|主[讲持]|讲$|地点|时间|小时|[室厅]$"
+)
+_IS_A_FACT = phrase(".{2,4}(?:负责|牵头)$|.*[日号前]完成$")
+A_HALF = 4
+
+
+def _goes_on(clauses: Sequence[str], field: Field, value: str) -> bool:
+    """With the first of these. A title may have two halves; words for others end only where nothing but talk is left."""
+    if field.holds is Holds.MESSAGE:
+        is_over = _CLOSES.match(clauses[0]) and not _TO_THEM.match(clauses[0])
+        return not is_over and not all(is_talk(one, field, value) for one in clauses)
+    if is_talk(clauses[0], field, value) or _IS_A_FACT.match(clauses[0]):
+        return False
+    return field.holds is Holds.NOTE or (len(clauses[0]) >= A_HALF and not _IS_NO_HALF.search(clauses[0]))
 
 
 def _its_close(clause: re.Match[str], field: Field, *, is_first: bool) -> re.Match[str] | None:
