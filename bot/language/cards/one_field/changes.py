@@ -99,7 +99,7 @@ def of_its_fields(typed: str, fields: Sequence[Field], marked: Marked) -> OfItsF
 
 
 _ANOTHER_CHANGE = phrase(
-    "[改换挪][成为到]|推迟|提前|再?[加补添][上一个]|[去删]掉|另外|顺便|还有|较重|严重|抽查|专项|通知[大一]|[取撤][消销]|线上|[吗？]$"
+    "[改换挪][成为到]|[^给你我请再整修]改(?![一下改了正日天期])..|推迟|提前|再?[加补添][上一个]|[去删]掉|另外|顺便|还有|较重|严重|抽查|专项|通知[大一]|[取撤][消销]|线上|[吗？]$"
 )
 _A_FACT = phrase(
     f"(?:[^{DAY[1:-1]}{TIME[1:-1]}{LENGTH[1:-1]}]{{0,4}}(?:{DAY}|{TIME}|{LENGTH})+)+.{{0,3}}|.{{0,3}}{BRANCH}.?"
@@ -143,7 +143,7 @@ def _without(text: str, changes: Sequence[Change]) -> str:
 _IS_OF_A_PART = phrase("(?:[里中]面?的?|前面?|后面?|开头|最后)|再?[加补添删去]")
 _IS_DENIED = phrase("(?:不是|不算|没有?)[新个这那啥]{0,2}$")
 _STANDS_IN_A_VALUE = phrase("(?:[加补添]一?[句上条]|[改换写]成|：)[^，。]*$|“[^”]*$")
-_IS_RIGHT = phrase("这[个样]|对|合适|没[错问]|不[变动用]|无误|原来|刚才|一样|谁|啥|什么|哪|不是")
+_IS_RIGHT = phrase("这[个样]|对|合适|没[错问]|不[变动用]|无误|一样|谁|啥|什么|哪")
 _IS_AS_IT_IS = phrase("就对了|没错|合适的|[实确属][^，。]{0,3}的$|[吗么]$|不要紧")
 _LEADS_TO_IT = phrase("[是系叫写填：，]")
 _ORDERS = phrase("[改换]|写[成为]|更正|调整")
@@ -206,7 +206,9 @@ def _as_its_value(words: str, field: Field, marked: Marked) -> str:
         return words if _A_MOMENT.fullmatch(said.text) else ""
     shortest = min(A_MESSAGE, len(field.now)) if field.holds is Holds.MESSAGE else SHORTEST
     is_too_long = field.holds is Holds.TITLE and len(words) > LONGEST_TITLE
-    if _IS_ONE_MORE.search(words) and field.holds is Holds.TITLE:
+    if words.startswith(("原来", "刚才", "不是")) or (
+        _IS_ONE_MORE.search(words) and field.holds is Holds.TITLE
+    ):
         return ""
     if len(words) < shortest or is_too_long or _ONLY_FACTS.fullmatch(said.text) or words in field.now:
         return ""
@@ -229,6 +231,7 @@ _THEN_THE_NEW = (
     phrase(f"(?<![^{PAUSES}]){_OLD}(?:{WRONG})[{SOFT}]*[， ]+(?=[^{PAUSES}]{{2,4}}$)"),
     phrase(f"(?<![^{PAUSES}把])(?!把){_OLD}(?:{BECOMES}|改(?![了的一下到天期]))"),
 )
+_IS_AN_ORDER = phrase("[写照改换别]")
 _A_HEAD = phrase("^(?:啥子?|什么|光?[说写])?“?")
 _LEADS_TO_THE_NEW = phrase(
     f"(?<=[{PAUSES}])(?:我?要(?:[^{PAUSES}]{{0,3}})的是|应该[是说]|[该得]是|{BECOMES}|换(?=“))"
@@ -241,24 +244,30 @@ def _by_its_words(text: str, fields: Sequence[Field], marked: Marked) -> Iterato
     for old, new, start, end in _old_and_new(text, fields):
         its = [one for one in fields if one.holds is not Holds.PERSON and one.now.count(old) == 1]
         is_of_facts = new[:1].isdigit() or any(_ONLY_FACTS.fullmatch(marked(one).text) for one in (old, new))
-        if len(its) == 1 and len(new) >= SHORTEST and not is_of_facts and not is_talk(new, its[0]):
+        if (
+            len(its) == 1
+            and len(new) >= SHORTEST
+            and not is_of_facts
+            and not is_talk(new, its[0])
+            and not _IS_AN_ORDER.match(new)
+        ):
             yield Change(its[0], without_numbers(_in_its_place(its[0].now, old, new)), start, end, new)
 
 
 def _old_and_new(text: str, fields: Sequence[Field]) -> Iterator[tuple[str, str, int, int]]:
     if not fields or text.endswith(("？", "吗")):
         return
-    a_title = replace(fields[0], holds=Holds.TITLE)
+    a_part = replace(fields[0], holds=Holds.FACT)  # one clause
     for found in _THE_NEW_FIRST.finditer(text):
-        old, end = value_at(text, found.end(), a_title)
+        old, end = value_at(text, found.end(), a_part)
         yield old, found["new"], found.start(), end
     for way in _THEN_THE_NEW:
         for found in way.finditer(text):
-            new, end = value_at(text, found.end(), a_title)
+            new, end = value_at(text, found.end(), a_part)
             yield found["old"], new, found.start(), end
     if (led := _LEADS_TO_THE_NEW.search(text)) and (old := _spoken_of(text[: led.start()], fields)):
-        new, end = value_at(text, led.end(), a_title)
-        yield old, new, 0, end
+        new, end = value_at(text, led.end(), a_part)
+        yield from [(old, new, 0, end)] * (old not in new)
 
 
 def _spoken_of(remarks: str, fields: Sequence[Field]) -> str:

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from enum import Enum, auto
 
-from bot.language.intents import Intent, Reading
+from bot.language.intents import Intent, Reading, Values
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import WORDS
 
@@ -104,7 +104,10 @@ def with_its_facts(deed: Reading) -> list[Field]:
 
 
 def with_value(deed: Reading, field: Field, value: str) -> Reading:
-    return Reading(deed.intent, {**deed.slots, field.slot: [value] if field.slot == "names" else value})
+    """A meeting is told that it has no more topics, or the old one would be found in its words again."""
+    told: Values = {field.slot: [value] if field.slot == "names" else value}
+    is_its_topic = deed.intent is Intent.LOG_MEETING and field.slot == "topic"
+    return Reading(deed.intent, {**deed.slots, **told, **({"more_topics": []} if is_its_topic else {})})
 
 
 _OF_THEIR_CARDS = {
