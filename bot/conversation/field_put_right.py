@@ -94,11 +94,16 @@ def _on_it(card: Pending, message: Message) -> Sequence[Reading]:
 
 def _just_confirmed(message: Message, work: Work) -> list[Reading]:
     """As far as its card has shown it."""
-    answers = [one for one, _ in work.inbox.answers(str(message.address), message.at - waiting.JUST, 2)]
-    card = answers[1].card if answers[1:] and answers[0].card is None else None
-    if card is None or not (is_its_receipt(answers[0].text, answers[1].text) or _is_its_own(answers[0].text)):
+    lately = work.inbox.answers(str(message.address), message.at - waiting.JUST, waiting.LAST_FEW)
+    receipt = lately[0][0].text if lately and lately[0][0].card is None else ""
+    shown = next((one for one, _ in lately if one.card is not None), None)
+    if (
+        shown is None
+        or shown.card is None
+        or not (is_its_receipt(receipt, shown.text) or _is_its_own(receipt))
+    ):
         return []
-    return list(filter(None, [as_it_was_shown(card.title, dict(card.facts))]))
+    return list(filter(None, [as_it_was_shown(shown.card.title, dict(shown.card.facts))]))
 
 
 def _is_its_own(receipt: str) -> bool:

@@ -191,7 +191,7 @@ def _asks(told: str, behind: str) -> bool:
     return mood.asks(told) or behind.startswith("？") or told.endswith("是吧") or is_only_a_remark
 
 
-_IS_ONE_MORE = phrase("也[要得]|[写加补]上|还有|都要|沿用|照旧|一样")
+_IS_ONE_MORE = phrase("也[要得]|[写加补]上|还有|都要|沿用|照旧|一样|[应实]到|请假|缺席")
 _A_MOMENT = phrase(f"(?:{DAY}|{PART}|{TIME})+前?")
 _AROUND_A_PLACE = phrase("^[在到去]|(?<=[室厅庭楼馆心])[去开的]+$")
 _ONLY_FACTS = phrase(f"(?:{DAY}|{TIME}|{NUMBER}|{LENGTH}|{BRANCH}|{NAME}|[前的到 ，、]|之前|以前)+")

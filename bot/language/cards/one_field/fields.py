@@ -49,7 +49,7 @@ _SERVICE = _field("topic", "主题", Holds.TITLE, "主题|(?:活动|服务)?的?
 _STUDY = _field("topic", "内容", Holds.TITLE, "(?:自?学习?的?)?(?:内容|东西)|学的啥|书名|篇目|题目|主题")
 _OF_A_MEETING = (
     _field("topic", "主题", Holds.TITLE, "主题(?!党日|教育)|题目|议题|(?<![议习])内容"),
-    _field("place", "地点", Holds.TITLE, "地点|地方|场地|会场"),
+    _field("place", "地点", Holds.TITLE, "地点|(?<![个处些的])地方|(?<=[开上会课]的)地方|场地|会场"),
     _field("lecturer", "主讲人", Holds.PERSON, "主讲人?|[讲授]课的?人|谁来?讲"),
     _field("chair", "主持人", Holds.PERSON, "主持的?人?|谁主持"),
     _field("recorder", "记录人", Holds.PERSON, "记录[人员]?|谁记的?"),
