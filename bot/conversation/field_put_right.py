@@ -194,6 +194,11 @@ def _falls_short(deeds: Sequence[Reading], deed: Reading, changes: Sequence[Chan
     if deed.intent is Intent.LOG_STUDY and usual.wrote:
         on, shown = date.fromisoformat(deed.slots["date"]), usual.reply.text
         return not (how_it_went.shows(shown, changes[0].value) and how_it_went.names_the_day(shown, on))
+    if (
+        deed.intent is Intent.PLAN_ITEM and usual.wrote and not usual.waits
+    ):  # measures may simply be told anew
+        its = f"{deed.slots.get(last_step.INSTEAD_OF, '?')[0]}号"
+        return not all(one in usual.reply.text for one in (its, *(each.value for each in changes)))
     others = [one for one in fields_of(deed) if one.now and all(one != each.field for each in changes)]
     is_done = all(any(map(one.is_done_by, _values(usual, deeds, one.field))) for one in changes)
     return not is_done or any({one.now, ""}.isdisjoint(_values(usual, deeds, one)) for one in others)

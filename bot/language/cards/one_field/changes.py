@@ -145,6 +145,7 @@ _IS_DENIED = phrase("(?:不是|不算|没有?)[新个这那啥]{0,2}$")
 _STANDS_IN_A_VALUE = phrase("(?:[加补添]一?[句上条]|[改换写]成|：)[^，。]*$|“[^”]*$")
 _IS_RIGHT = phrase("这[个样]|对|合适|没[错问]|不[变动用]|无误|一样|谁|啥|什么|哪")
 _IS_AS_IT_IS = phrase("就对了|没错|合适的|[实确属][^，。]{0,3}的$|[吗么]$|不要紧")
+_ASKS_IN_A_TITLE = phrase("(?<=[是叫成为：])(?:如何|怎样|为什么|什么是)(?=....)")
 _LEADS_TO_IT = phrase("[是系叫写填：，]")
 _ORDERS = phrase("[改换]|写[成为]|更正|调整")
 
@@ -188,10 +189,15 @@ def _by_name(text: str, fields: Sequence[Field], marked: Marked) -> tuple[list[C
 def _asks(told: str, behind: str) -> bool:
     """Of what he says behind a field's name; a bare remark may have its question behind it."""
     is_only_a_remark = not _LEADS_TO_IT.search(told) and mood.asks(behind)
-    return mood.asks(told) or behind.startswith("？") or told.endswith("是吧") or is_only_a_remark
+    return (
+        mood.asks(_ASKS_IN_A_TITLE.sub("", told))
+        or behind.startswith("？")
+        or told.endswith("是吧")
+        or is_only_a_remark
+    )
 
 
-_IS_ONE_MORE = phrase("也[要得]|[写加补]上|还有|都要|沿用|照旧|一样|[应实]到|请假|缺席")
+_IS_ONE_MORE = phrase("也[要得]|[写加补]上|还有|都要|沿用|照旧|一样|[应实]到|请假|缺席|没定|待定")
 _A_MOMENT = phrase(f"(?:{DAY}|{PART}|{TIME})+前?")
 _AROUND_A_PLACE = phrase("^[在到去]|(?<=[室厅庭楼馆心])[去开的]+$")
 _ONLY_FACTS = phrase(f"(?:{DAY}|{TIME}|{NUMBER}|{LENGTH}|{BRANCH}|{NAME}|[前的到 ，、]|之前|以前)+")
