@@ -79,7 +79,7 @@ def amid_talk(message: Message, card: Pending | None, work: Work) -> list[Second
     is_fresh = card is not None and card.shown and message.at - card.asked_at <= waiting.JUST
     readings = waiting.waits(card).readings if card is not None and is_fresh and not message.tap else ()
     talk = beside_his_no(clean(message.text), readings[0].intent) if len(readings) == 1 else None
-    if card is None or talk is None or any(message.roster.named_in(one) and not one[4:] for one in talk):
+    if card is None or not talk or any(message.roster.named_in(one) and not one[4:] for one in talk):
         return []
 
     def is_needed(usual: Tried) -> bool:

@@ -15,15 +15,7 @@ from bot.conversation.redrafting import is_a_matter
 from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry, Tried, or_rather
 from bot.conversation.spoken_of import shown_last
-from bot.language.cards.one_field.changes import (
-    Change,
-    OfItsFields,
-    is_of_another_matter,
-    is_only_talk,
-    may_be_of_a_field,
-    of_its_fields,
-    tells_a_fact,
-)
+from bot.language.cards.one_field.change import Change
 from bot.language.cards.one_field.fields import (
     Field,
     Holds,
@@ -32,6 +24,8 @@ from bot.language.cards.one_field.fields import (
     with_its_facts,
     with_value,
 )
+from bot.language.cards.one_field.message import OfItsFields, may_be_of_a_field, of_its_fields
+from bot.language.cards.one_field.rest import is_of_another_matter, is_only_talk, tells_a_fact
 from bot.language.context import how_it_went, replies
 from bot.language.context.by_the_card import is_its_receipt
 from bot.language.intents import SHOWN_FIRST, Intent, Reading

@@ -112,6 +112,7 @@ _A_NO_AMID_TALK = {
         f"(?:(?:别|甭|不[用要必]?)(?:{verb}|弄)[了啦咯](?={_PAUSE}|[吧啊哈呢]|等|$)|(?:{_DROPS_IT})(?=。?$))"
     )
     for deed, verb in ITS_VERB.items()
+    if deed is not _I.CANCEL_MEETING  # there 取消 may be the yes
 }
 _WANTS_IT_OTHERWISE = phrase(
     "[改换挪](?![日天])|再?[加补添][上一]|就[写说发]|[：“？吗]|确认|不是|只[发给要]|应该|另"
