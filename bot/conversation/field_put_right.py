@@ -15,9 +15,9 @@ from bot.conversation.redrafting import is_a_matter
 from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry, Tried, or_rather
 from bot.conversation.spoken_of import shown_last
-from bot.language.cards.one_field.change import Change
+from bot.language.cards.one_field.change import NewValue
 from bot.language.cards.one_field.fields import (
-    Field,
+    DeedField,
     Holds,
     as_it_was_shown,
     fields_of,
@@ -135,7 +135,7 @@ def _holds_more(message: Message, deed: Reading, told: OfItsFields, work: Work) 
 
 
 def _on_its_card(
-    message: Message, deeds: Sequence[Reading], deed: Reading, changes: Sequence[Change], work: Work
+    message: Message, deeds: Sequence[Reading], deed: Reading, changes: Sequence[NewValue], work: Work
 ) -> SecondTry:
     now = Reading(deed.intent, {**deed.slots, SHOWN_FIRST: True}) if "item" in deed.slots else deed
     for one in changes:
@@ -149,7 +149,7 @@ def _on_its_card(
     return SecondTry(partial(_falls_short, deeds, deed, changes), anew, _is_a_card)
 
 
-def _in_plain_words(deed: Reading, changes: Sequence[Change], alone: AnswersAlone) -> SecondTry:
+def _in_plain_words(deed: Reading, changes: Sequence[NewValue], alone: AnswersAlone) -> SecondTry:
     """What is on record is put right by its own rules; of a leave's reason only the kind is kept."""
     words = "，".join(f"{one.field.label}改成{one.value}" for one in changes)
 
@@ -177,14 +177,14 @@ def _is_a_card(answer: Tried) -> bool:
     return not answer.wrote and how_it_went.is_a_card(answer.reply.text)
 
 
-def _values(usual: Tried, deeds: Sequence[Reading], field: Field) -> list[str]:
+def _values(usual: Tried, deeds: Sequence[Reading], field: DeedField) -> list[str]:
     """What the field has on the usual answer's card, where that is of the same deeds."""
     is_the_same = [one.intent for one in usual.waits] == [one.intent for one in deeds] and _is_a_card(usual)
     fields = (each for one in usual.waits for each in fields_of(one) if is_the_same)
     return [one.now for one in fields if one == replace(field, now=one.now)]
 
 
-def _falls_short(deeds: Sequence[Reading], deed: Reading, changes: Sequence[Change], usual: Tried) -> bool:
+def _falls_short(deeds: Sequence[Reading], deed: Reading, changes: Sequence[NewValue], usual: Tried) -> bool:
     if deed.intent is Intent.LOG_STUDY and usual.wrote:
         on, shown = date.fromisoformat(deed.slots["date"]), usual.reply.text
         return not (how_it_went.shows(shown, changes[0].value) and how_it_went.names_the_day(shown, on))
@@ -198,7 +198,7 @@ def _falls_short(deeds: Sequence[Reading], deed: Reading, changes: Sequence[Chan
     return not is_done or any({one.now, ""}.isdisjoint(_values(usual, deeds, one)) for one in others)
 
 
-def _has_changed(deed: Reading, stay: Sequence[Field], usual: Tried) -> bool:
+def _has_changed(deed: Reading, stay: Sequence[DeedField], usual: Tried) -> bool:
     if last_step.INSTEAD_OF in deed.slots:
         return [one.intent for one in usual.waits] == [deed.intent]
     return any(one.now not in found for one in stay if (found := _values(usual, [deed], one)))

@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from bot.language.cards.one_field.change import A_MESSAGE, IS_SAID_OF_IT, ONLY_FACTS, Change, Marked
-from bot.language.cards.one_field.fields import Field, Holds
+from bot.language.cards.one_field.change import A_MESSAGE, IS_SAID_OF_IT, ONLY_FACTS, Marked, NewValue
+from bot.language.cards.one_field.fields import DeedField, Holds
 from bot.language.cards.one_field.value import (
     BECOMES,
     IS,
@@ -41,23 +41,23 @@ _LEADS_TO_THE_NEW = phrase(
 _THE_NEW_FIRST = phrase(f"(?<!不)[是系](?P<new>[^{PAUSES}]{{2,20}}?){_PAUSE}(?:{_NOT})")
 
 
-def by_its_words(text: str, fields: Sequence[Field], marked: Marked) -> Iterator[Change]:
+def by_its_words(text: str, fields: Sequence[DeedField], marked: Marked) -> Iterator[NewValue]:
     """Days, hours and numbers have rules of their own."""
     for old, new, start, end in _old_and_new(text, fields):
         its = [one for one in fields if one.holds is not Holds.PERSON and one.now.count(old) == 1]
         is_of_facts = new[:1].isdigit() or any(ONLY_FACTS.fullmatch(marked(one).text) for one in (old, new))
         if len(its) == 1 and not is_of_facts and _may_take_its_place(new, old, its[0]):
-            yield Change(its[0], without_numbers(_in_its_place(its[0].now, old, new)), start, end, new)
+            yield NewValue(its[0], without_numbers(_in_its_place(its[0].now, old, new)), start, end, new)
 
 
-def _may_take_its_place(new: str, old: str, field: Field) -> bool:
+def _may_take_its_place(new: str, old: str, field: DeedField) -> bool:
     """A sentence does not take that of two words in a message."""
     is_too_long = field.holds is Holds.MESSAGE and len(new) > len(old) + A_MESSAGE
     is_no_value = is_talk(new, field) or _IS_AN_ORDER.match(new) or IS_SAID_OF_IT.search(new)
     return len(new) >= SHORTEST and not is_too_long and not is_no_value
 
 
-def _old_and_new(text: str, fields: Sequence[Field]) -> Iterator[tuple[str, str, int, int]]:
+def _old_and_new(text: str, fields: Sequence[DeedField]) -> Iterator[tuple[str, str, int, int]]:
     if not fields or text.endswith(("？", "吗")):
         return
     a_part = replace(fields[0], holds=Holds.FACT)  # one clause
@@ -73,7 +73,7 @@ def _old_and_new(text: str, fields: Sequence[Field]) -> Iterator[tuple[str, str,
         yield from [(old, new, 0, end)] * (old not in new)
 
 
-def _spoken_of(remarks: str, fields: Sequence[Field]) -> str:
+def _spoken_of(remarks: str, fields: Sequence[DeedField]) -> str:
     """廉洁司法上个月讲过了: the longest words of a field that a clause begins with."""
     heads = [_A_HEAD.sub("", one) for one in clauses_of(remarks)]
     found = (one[:size] for one in heads for size in range(SHORTEST, len(one) + 1))

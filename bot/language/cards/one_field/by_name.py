@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 
 from bot.language.cards.one_field import people
-from bot.language.cards.one_field.change import A_MESSAGE, IS_SAID_OF_IT, ONLY_FACTS, Change, Marked
-from bot.language.cards.one_field.fields import Field, Holds
+from bot.language.cards.one_field.change import A_MESSAGE, IS_SAID_OF_IT, ONLY_FACTS, Marked, NewValue
+from bot.language.cards.one_field.fields import DeedField, Holds
 from bot.language.cards.one_field.value import (
     LONGEST_TITLE,
     SHORTEST,
@@ -27,14 +27,14 @@ _LEADS_TO_IT = phrase("[是系叫写填：，]")
 _ORDERS = phrase("[改换]|写[成为]|更正|调整")
 
 
-def by_name(text: str, fields: Sequence[Field], marked: Marked) -> tuple[list[Change], list[Field]]:
+def by_name(text: str, fields: Sequence[DeedField], marked: Marked) -> tuple[list[NewValue], list[DeedField]]:
     named = sorted(
         ((found, one) for one in fields for found in one.called.finditer(text)),
         key=lambda one: one[0].start(),
     )
     starts = [(found, one, begins(text, found.end(), one)) for found, one in named]
     heads = [found.start() for found, _, start in starts if start is not None]
-    changes, stay = list[Change](), list[Field]()
+    changes, stay = list[NewValue](), list[DeedField]()
     for found, field, start in starts:
         is_taken = any(found.start() < one.end or one.field == field for one in changes)
         if is_taken or _IS_OF_A_PART.match(text, found.end()) or _IS_DENIED.search(text, 0, found.start()):
@@ -59,7 +59,7 @@ def by_name(text: str, fields: Sequence[Field], marked: Marked) -> tuple[list[Ch
         if _IS_RIGHT.match(value) or value == field.now or _IS_AS_IT_IS.search(value):
             stay.append(field)
         elif value := _as_its_value(value, field, marked):
-            changes.append(Change(field, value, found.start(), end))
+            changes.append(NewValue(field, value, found.start(), end))
     return changes, stay
 
 
@@ -78,7 +78,7 @@ _A_MOMENT = phrase(f"(?:{DAY}|{PART}|{TIME})+前?")
 _AROUND_A_PLACE = phrase("^[在到去]|(?<=[室厅庭楼馆心])[去开的]+$")
 
 
-def _as_its_value(words: str, field: Field, marked: Marked) -> str:
+def _as_its_value(words: str, field: DeedField, marked: Marked) -> str:
     """Empty where they are not of its kind, or may be meant for a part of it."""
     said = marked(words := _AROUND_A_PLACE.sub("", words) if field.slot == "place" else words)
     if field.holds is Holds.PERSON:

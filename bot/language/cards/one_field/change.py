@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from bot.language.cards.one_field.fields import Field, Holds
+from bot.language.cards.one_field.fields import DeedField, Holds
 from bot.language.cards.one_field.value import (
     clauses_of,
 )
@@ -21,10 +21,10 @@ ONLY_FACTS = phrase(f"(?:{DAY}|{TIME}|{NUMBER}|{LENGTH}|{BRANCH}|{NAME}|[前的�
 
 
 @dataclass(frozen=True, slots=True)
-class Change:
+class NewValue:
     """From `start` to `end` of the message. `value` is all of the field; `put_in` its new part, where the rest has stayed."""
 
-    field: Field
+    field: DeedField
     value: str
     start: int
     end: int

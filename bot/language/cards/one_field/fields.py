@@ -23,7 +23,7 @@ class Holds(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Field:
+class DeedField:
     """`label` is its plainest name. `now` is its value; of a person, the name."""
 
     slot: str
@@ -33,8 +33,8 @@ class Field:
     now: str = ""
 
 
-def _field(slot: str, label: str, holds: Holds, called: str) -> Field:
-    return Field(slot, label, holds, phrase(called))
+def _field(slot: str, label: str, holds: Holds, called: str) -> DeedField:
+    return DeedField(slot, label, holds, phrase(called))
 
 
 _WHY = "(?:理由|原因|事由|缘由)"
@@ -87,7 +87,7 @@ _ALL = (
 MAY_NAME_ONE = phrase("|".join(dict.fromkeys(one.called.pattern for one in _ALL)))
 
 
-def fields_of(deed: Reading) -> list[Field]:
+def fields_of(deed: Reading) -> list[DeedField]:
     """Not a meeting's topics where it has several, nor those who are told where they are several: he may mean any."""
     found = []
     for one in _of_its_kind(deed):
@@ -98,12 +98,12 @@ def fields_of(deed: Reading) -> list[Field]:
     return found
 
 
-def with_its_facts(deed: Reading) -> list[Field]:
+def with_its_facts(deed: Reading) -> list[DeedField]:
     """Of what has had its yes."""
     return [*fields_of(deed), *((_TERM,) if deed.intent is Intent.ADD_FINDING else _WHEN)]
 
 
-def with_value(deed: Reading, field: Field, value: str) -> Reading:
+def with_value(deed: Reading, field: DeedField, value: str) -> Reading:
     """A meeting is told that it has no more topics, or the old one would be found in its words again."""
     told: Values = {field.slot: [value] if field.slot == "names" else value}
     is_its_topic = deed.intent is Intent.LOG_MEETING and field.slot == "topic"
@@ -128,7 +128,7 @@ def as_it_was_shown(title: str, facts: Mapping[str, str]) -> Reading | None:
     return Reading(deed.intent, {**deed.slots, **told})
 
 
-def _of_its_kind(deed: Reading) -> tuple[Field, ...]:
+def _of_its_kind(deed: Reading) -> tuple[DeedField, ...]:
     if deed.intent is Intent.LOG_ACTIVITY:
         return {"training": (_TRAINING,), "volunteering": (_SERVICE,)}.get(deed.slots.get("activity", ""), ())
     if deed.intent is not Intent.NOTIFY:

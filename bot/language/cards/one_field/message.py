@@ -6,8 +6,8 @@ from dataclasses import dataclass, replace
 from bot.language.cards.one_field import people
 from bot.language.cards.one_field.by_its_words import by_its_words
 from bot.language.cards.one_field.by_name import by_name
-from bot.language.cards.one_field.change import Change, Marked
-from bot.language.cards.one_field.fields import MAY_NAME_ONE, Field
+from bot.language.cards.one_field.change import Marked, NewValue
+from bot.language.cards.one_field.fields import MAY_NAME_ONE, DeedField
 from bot.language.cards.one_field.value import (
     PAUSES,
     WRONG,
@@ -32,8 +32,8 @@ _MAY_BE_ONE = phrase(
 class OfItsFields:
     """`stay`: fields that he names only to ask about them, or to say that they are right. `rest`: his other clauses."""
 
-    changes: list[Change]
-    stay: list[Field]
+    changes: list[NewValue]
+    stay: list[DeedField]
     rest: list[str]
     leads: list[str]
     """What stands before a field's name in its clause: 给七支部的."""
@@ -45,7 +45,7 @@ def may_be_of_a_field(typed: str) -> bool:
     return len(typed) <= LONGEST and _MAY_BE_ONE.search(typed) is not None
 
 
-def of_its_fields(typed: str, fields: Sequence[Field], marked: Marked) -> OfItsFields:
+def of_its_fields(typed: str, fields: Sequence[DeedField], marked: Marked) -> OfItsFields:
     text = clean(_A_FACE.sub("，", _ARROW.sub("改成", _CROSSED_OUT.sub(r"不是\1，是\2，", typed)))).strip(
         PAUSES.replace("？", "")
     )
@@ -58,7 +58,7 @@ def of_its_fields(typed: str, fields: Sequence[Field], marked: Marked) -> OfItsF
         text, [replace(one, start=lead.start()) for one, lead in zip(changes, leads, strict=True) if lead]
     )
     if found := people.in_his_place(marked(rest), others):
-        changes.append(Change(*found, 0, 0))
+        changes.append(NewValue(*found, 0, 0))
         rest = "，".join(one for one in clauses_of(rest) if not marked(one).first(NAME))
     stay = [one for one in stay if all(one != each.field for each in changes)]
     says_so = _SAYS_SO.search(
@@ -69,7 +69,7 @@ def of_its_fields(typed: str, fields: Sequence[Field], marked: Marked) -> OfItsF
     )
 
 
-def _without(text: str, changes: Sequence[Change]) -> str:
+def _without(text: str, changes: Sequence[NewValue]) -> str:
     return "".join(
         "，" if any(one.start <= at < one.end for one in changes) else each for at, each in enumerate(text)
     )

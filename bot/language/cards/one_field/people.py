@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 
-from bot.language.cards.one_field.fields import Field, Holds
+from bot.language.cards.one_field.fields import DeedField, Holds
 from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -27,7 +27,7 @@ def only_name(said: Said) -> str:
     return _name(said, found[1]) if found else ""
 
 
-def in_his_place(said: Said, fields: Sequence[Field]) -> tuple[Field, str] | None:
+def in_his_place(said: Said, fields: Sequence[DeedField]) -> tuple[DeedField, str] | None:
     """Where one other person is named, and either the part that he is to have, or the one who has it."""
     held = [one for one in fields if one.holds is Holds.PERSON and one.now]
     gone = {_name(said, one["no"] or one["he"]) for one in _GIVES_WAY.finditer(said.text)}

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.language.cards.one_field.change import Change
+from bot.language.cards.one_field.change import NewValue
 from bot.language.cards.one_field.fields import Holds
 from bot.language.cards.one_field.value import (
     is_talk,
@@ -23,14 +23,14 @@ A_DEED = 5
 """Fewer characters than that, beside a change, say what it is of: 退回, 还是退回."""
 
 
-def tells_a_fact(clause: Said, changes: Sequence[Change]) -> bool:
+def tells_a_fact(clause: Said, changes: Sequence[NewValue]) -> bool:
     """Of one of the `rest`: it changes something else, or asks."""
     if _ANOTHER_CHANGE.search(clause.words):
         return True
     return not is_only_talk(clause.words, changes) and _A_FACT.fullmatch(clause.text) is not None
 
 
-def is_only_talk(clause: str, changes: Sequence[Change]) -> bool:
+def is_only_talk(clause: str, changes: Sequence[NewValue]) -> bool:
     is_told = any(is_talk(clause, replace(one.field, holds=Holds.NOTE), one.value) for one in changes)
     return is_told or len(clause) < A_DEED
 

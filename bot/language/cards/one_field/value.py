@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 
-from bot.language.cards.one_field.fields import Field, Holds
+from bot.language.cards.one_field.fields import DeedField, Holds
 from bot.language.phrase import phrase
 
 PAUSES, SOFT = "，。；！？~… \n", "啊吧哈呀哦啦咯呗嘛咧喔哒撒诶叭"
@@ -39,7 +39,7 @@ _BEHIND_A_REMARK = phrase(
 )
 
 
-def begins(text: str, at: int, field: Field) -> int | None:
+def begins(text: str, at: int, field: DeedField) -> int | None:
     """Behind the field's name, which ends `at`. None where nothing leads to a value."""
     found, is_to_change = None, False
     while token := field.called.match(text, at) or _TOKEN.match(text, at):
@@ -94,7 +94,7 @@ def clauses_of(text: str) -> list[str]:
     return _CLAUSE.findall(text)
 
 
-def is_talk(clause: str, field: Field, value: str = "") -> bool:
+def is_talk(clause: str, field: DeedField, value: str = "") -> bool:
     """Said to us: how it came about, that the rest stays, or what has become of the old value."""
     pairs = (field.now[at : at + 2] for at in range(len(field.now) - 1))
     of_the_old = (
@@ -106,7 +106,7 @@ def is_talk(clause: str, field: Field, value: str = "") -> bool:
     return bool(_CLOSES.match(clause) or _OF_OUR_TALK.search(clause) or of_the_old or is_personal)
 
 
-def value_at(text: str, start: int, field: Field, ends: Sequence[int] = ()) -> tuple[str, int]:
+def value_at(text: str, start: int, field: DeedField, ends: Sequence[int] = ()) -> tuple[str, int]:
     """And where it ends: at the latest where one of the other changes begins."""
     if quoted := _QUOTED.match(text, start):
         return quoted[1], quoted.end()
@@ -132,7 +132,7 @@ _IS_A_FACT = phrase(".{2,4}(?:负责|牵头)$|.*[日号前]完成$")
 A_HALF = 4
 
 
-def _goes_on(clauses: Sequence[str], field: Field, value: str) -> bool:
+def _goes_on(clauses: Sequence[str], field: DeedField, value: str) -> bool:
     """With the first of these. A title may have two halves; words for others end only where nothing but talk is left."""
     if field.holds is Holds.MESSAGE:
         is_over = _CLOSES.match(clauses[0]) and not _TO_THEM.match(clauses[0])
@@ -142,7 +142,7 @@ def _goes_on(clauses: Sequence[str], field: Field, value: str) -> bool:
     return field.holds is Holds.NOTE or (len(clauses[0]) >= A_HALF and not _IS_NO_HALF.search(clauses[0]))
 
 
-def _its_close(clause: re.Match[str], field: Field, *, is_first: bool) -> re.Match[str] | None:
+def _its_close(clause: re.Match[str], field: DeedField, *, is_first: bool) -> re.Match[str] | None:
     """Those who are told may be spoken to with a 啊, too."""
     text, at = clause.string, clause.start() + SHORTEST * is_first
     is_last = not text[clause.end() :].strip(PAUSES)
