@@ -24,6 +24,7 @@ from bot.language.exactly.its_note import (
     as_it_is_kept,
     as_measures,
     ground_of_an_objection,
+    in_place_of_a_scrap,
 )
 from bot.language.exactly.its_topic import (
     its_whole_title,
@@ -157,6 +158,10 @@ def _with_its_own_words(message: Message) -> Message:
     if message.slots.get(SAID, message.text) != message.text:
         return message
     said = message.reader.marked(message.text, message.sender, message.at)
+    if message.intent is Intent.SUBMIT_ITEM and (
+        told := in_place_of_a_scrap(said, words, str(message.slots.get("item")))
+    ):
+        return replace(message, slots={**message.slots, slot: told, SHOWN_FIRST: True})
     words = words and tidied(said, words)
     words = with_what_was_done(said, words) if is_a_service and message.alone else words
     return replace(message, slots=reading(message.intent, **{**message.slots, slot: words}).slots)

@@ -76,6 +76,14 @@ def of_each_request(message: Message, as_usual: AsUsual, work: Work) -> tuple[Pa
         one.intent is steps[0].intent and {"name", "item"}.isdisjoint(one.slots) for one in plain
     ):
         return ()  # 都批了 is of those that he has been told of
+    are_some_listed = not in_view and max(places.values()) >= 0 and all(one.of.kind == LEAVE for one in ruled)
+    if (
+        is_of_all
+        and are_some_listed
+        and len(ruled) == len(waiting)
+        and [one.slots.get("name") for one in plain] == ["all"]
+    ):
+        return ()  # and so is 他俩的假都批了
     is_astray = any(begins_with_one(str(one.slots.get("note", ""))) for one in plain)
     if taken >= set(map(_what, steps)) and put_off.isdisjoint(which for which, _ in taken) and not is_astray:
         return ()

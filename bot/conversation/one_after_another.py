@@ -131,6 +131,8 @@ class OneAfterAnother:
         usual = self._on_trial(self._typed)
         shown = usual.waits if how_it_went.is_a_card(usual.reply.text) else ()
         deeds = [deed for one in matters for deed in one.card]
+        if _only_has_it_told(deeds, shown):
+            return False
         if self._joints[1].is_guessed and (usual.reply.document or not only_adds(deeds, shown)):
             return False
         is_put_off = any(one.intent not in WRITES or THEN in one.slots for one in shown)
@@ -261,3 +263,10 @@ def _is_of_other_matters(message: Message, heard: Heard, card: Pending) -> bool:
     if not IN_ONE_RUN.search(heard.incoming.text) or any(one.intent in kinds for one in read):
         return False
     return message.reader.settle(heard.text, message.sender, message.at, waits).how is Settles.NEW
+
+
+def _only_has_it_told(deeds: Sequence[Reading], usual: Sequence[Reading]) -> bool:
+    """通知一下全体党员，明天学习…: the first half is the order to announce that meeting, and no other."""
+    is_announced = [(one.intent, one.slots.get("notify")) for one in usual] == [(Intent.PLAN_MEETING, True)]
+    kinds = [(one.intent, one.slots.get("what")) for one in deeds]
+    return is_announced and kinds == [(Intent.NOTIFY, "event"), (Intent.PLAN_MEETING, None)]

@@ -121,7 +121,7 @@ def _is_his_to_say(message: Message, word: WordToOne, about: About | None, usual
     if word.how == "has" or how_it_went.is_a_card(shown):
         return bool(about)
     if word.how == "urges":
-        return bool(about) or is_poor
+        return bool(about) or is_poor or (how_it_went.finds_nobody_to_remind(shown) and not word.only_urges)
     is_a_lookup = (
         word.how == "tells"
         and not usual.waits

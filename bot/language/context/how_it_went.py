@@ -220,3 +220,7 @@ def has_logged_a_training(shown: str) -> bool:
 def shows(shown: str, value: str) -> bool:
     """As all of a field's value, or as what it becomes."""
     return any(f"{before}{value}{behind}" in shown for before in ("：", "改为") for behind in "，。")
+
+
+def finds_nobody_to_remind(shown: str) -> bool:
+    return shown.startswith("没有该") and shown.endswith("不用提醒。")

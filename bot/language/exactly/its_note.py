@@ -39,6 +39,25 @@ def as_it_is_kept(said: Said, note: str) -> str:
     return _from_its_clause(said.words, note) if kept == clauses else "，".join(kept)
 
 
+_BY_ITS_NUMBER = phrase("(?P<number>[0-9]{1,3})号(?:问题)?(?:那[条个])?(?P<told>.{3,})")
+_ONLY_AN_ORDER = phrase(
+    "(?:[两俩三几这那][个条项]?|[都也就把请了吧]|一起|提交|验收|报上?去?|整?改?完[成了]?)+"
+)
+
+
+def in_place_of_a_scrap(said: Said, note: str, number: str) -> str:
+    """字了, 两个都报完成, of one of several problems: the clause that has its number. Empty where the note will do."""
+    numbered = [found for one in _BETWEEN.split(said.words) if (found := _BY_ITS_NUMBER.fullmatch(one))]
+    its = [one["told"] for one in numbered if one["number"] == number]
+    if len(numbered) < 2 or len(its) != 1:
+        return ""
+    (told,) = its
+    is_its_end = len(note) < A_FEW and told.endswith(note)
+    return (
+        told if (is_its_end or _ONLY_AN_ORDER.fullmatch(note)) and not _ONLY_AN_ORDER.fullmatch(told) else ""
+    )
+
+
 _ONLY_JOINS = phrase("另外|此外|还有|对了|然后|同时|另|再就是")
 
 

@@ -25,7 +25,7 @@ _ORDER = phrase(
     f"|[跟给和向同对]{_WHOM}(?:{_LEAVES_WORD}|{SAYS}|(?P<urges_him>{_URGES})|(?P<asks_him>询问|打听))"
     f"|{_WHOM}那[边里儿]{_PLEASE}(?:(?P<urges_there>{_URGES})|{TELLS}|{SAYS}|{_LEAVES_WORD})"
     f"|(?P<has>[让叫喊请]|(?<=[{PAUSES}])要){_WHOM})"
-    f"(?![的和跟与及、了过{HIM}]|那边|说的|[他她]们){_ONCE}?(?:{ENDS}(?=[{PAUSES}]|就说|$))?[{PAUSES}]*(?:就?说(?![一说明清])[，： ]?)?"
+    f"(?![的和跟与及、了过{HIM}]|那边|说的|[他她]们){_ONCE}?(?:{ENDS}吗?(?=[{PAUSES}]|就说|[让叫][他她]|$))?[{PAUSES}]*(?:就?说(?![一说明清])[，： ]?)?"
 )
 _THEIR_SECRETARY = phrase("(?:[他她]们|该)(?:支部)?的?书记")
 _WAYS = {
