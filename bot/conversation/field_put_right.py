@@ -9,6 +9,7 @@ from bot import wording
 from bot.chat import Reply
 from bot.conversation import completing, last_step, same_branch, waiting
 from bot.conversation.asked_along import AnswersAlone
+from bot.conversation.change_by_change import facts_of
 from bot.conversation.handling import together
 from bot.conversation.hearing import MustWrite
 from bot.conversation.redrafting import is_a_matter
@@ -193,9 +194,27 @@ def _falls_short(deeds: Sequence[Reading], deed: Reading, changes: Sequence[NewV
     ):  # measures may simply be told anew
         its = f"{deed.slots.get(last_step.INSTEAD_OF, '?')[0]}号"
         return not all(one in usual.reply.text for one in (its, *(each.value for each in changes)))
-    others = [one for one in fields_of(deed) if one.now and all(one != each.field for each in changes)]
-    is_done = all(any(map(one.is_done_by, _values(usual, deeds, one.field))) for one in changes)
-    return not is_done or any({one.now, ""}.isdisjoint(_values(usual, deeds, one)) for one in others)
+    if _has_found_more(deeds, deed, changes, usual):
+        return False
+    others = (one for one in fields_of(deed) if all(one != each.field for each in changes))
+    values = [value for one in others for value in _values(usual, deeds, one) if value != one.now]
+    is_mixed_up = any(one.field.called.search(value) for one in changes for value in values)
+    return is_mixed_up or not all(
+        any(map(one.is_done_by, _values(usual, deeds, one.field))) for one in changes
+    )
+
+
+def _has_found_more(
+    deeds: Sequence[Reading], deed: Reading, changes: Sequence[NewValue], usual: Tried
+) -> bool:
+    """内容改成…，八支部: it has taken the value's last clause for another change."""
+    now = facts_of(usual.waits[0].slots) if len(deeds) == len(usual.waits) == 1 else {}
+    before, named = facts_of(deed.slots), {one.field.slot for one in changes}
+    has_more = any(value and value != before.get(slot) for slot, value in now.items() if slot not in named)
+    return has_more and all(
+        any(one.value.startswith((f"{value}，", f"{value} ")) for value in _values(usual, deeds, one.field))
+        for one in changes
+    )
 
 
 def _has_changed(deed: Reading, stay: Sequence[DeedField], usual: Tried) -> bool:
