@@ -33,6 +33,8 @@ from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
+A_NAME = 4
+"""Characters. 高翔，不用发了 may spare only him."""
 _NO_MATTER = frozenset({Intent.OTHER, Intent.AMEND, Intent.CONFIRM, Intent.CANCEL, Intent.HELP})
 _OF_A_MEETING = frozenset({Intent.LOG_MEETING, Intent.PLAN_MEETING})
 _OF_ANY_MEETING = frozenset({"time", "place", "topic"})
@@ -79,7 +81,7 @@ def amid_talk(message: Message, card: Pending | None, work: Work) -> list[Second
     is_fresh = card is not None and card.shown and message.at - card.asked_at <= waiting.JUST
     readings = waiting.waits(card).readings if card is not None and is_fresh and not message.tap else ()
     talk = beside_his_no(clean(message.text), readings[0].intent) if len(readings) == 1 else None
-    if card is None or not talk or any(message.roster.named_in(one) and not one[4:] for one in talk):
+    if card is None or not talk or any(len(one) <= A_NAME and message.roster.named_in(one) for one in talk):
         return []
 
     def is_needed(usual: Tried) -> bool:
