@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import AsyncIterator, Collection
 from dataclasses import dataclass, field
 from datetime import timedelta
+from itertools import chain
 
 from aiohttp import web
 
@@ -25,9 +26,11 @@ from bot.domain.standard import Standard
 from bot.ground.clock import Clock
 from bot.ground.fonts import ChineseFont
 from bot.ground.processes import own_name
+from bot.language.phrase import preparations
+from bot.language.weighed.weighing import loadings
 from bot.platforms import Platform, enabled
 from bot.store import Store, Work
-from bot.tasks import ProcessRole, Renewer, Tasks
+from bot.tasks import ProcessRole, Renewer, Tasks, Warmer
 from bot.web import health
 from bot.web.entrances import PATH as ENTRANCES
 from bot.web.entrances import Entrances
@@ -42,6 +45,8 @@ from reminders.planner import fallen_due, promise, rung_until
 COLLECT_EVERY_S, RENEW_EVERY_S, FOLLOW_EVERY_S = 5.0, 60.0, 5.0
 SETTLED_S = 10.0
 """Pages compute for themselves what is not there yet."""
+QUIET_S = 5.0
+"""After so long without a message, what the next ones will need is prepared further."""
 LOT = 50
 """The reminders of so many people are written in one transaction."""
 PLANNER_S = 30.0
@@ -174,6 +179,8 @@ def build(
     watching = [Rounds("watch", watch.round, EVERY_S, first_after_s=SETTLED_S)]
     if not settings.standard.file:
         watching.append(Rounds("standard", built.follow_standard, FOLLOW_EVERY_S))
+    warmer = Warmer(chain(loadings(), preparations()), lambda: dispatcher.heard)
+    watching.append(Rounds("warmer", warmer.round, QUIET_S, first_after_s=SETTLED_S))
     built.tasks = Tasks(
         part,
         watching,

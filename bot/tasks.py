@@ -2,10 +2,11 @@
 
 import asyncio
 import logging
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from enum import StrEnum
+from itertools import islice
 
 from apscheduler.schedulers.asyncio import AsyncIOScheduler
 from apscheduler.triggers.cron import CronTrigger
@@ -63,6 +64,27 @@ class Renewer:
             for_others = min(GIVE_WAY_S * (self.heard() - heard), LONGEST_REST_S)
             await asyncio.sleep(asyncio.get_running_loop().time() - begun + for_others)
         return len(lot.computed)
+
+
+STEPS_AT_A_TIME, BETWEEN_STEPS_S = 10, 0.002
+
+
+@dataclass
+class Warmer:
+    """Prepares, while nobody writes, what the first message of each kind would wait for [decision 258]."""
+
+    steps: Iterator[object]
+    heard: Callable[[], int]
+    """How many messages have come so far."""
+    _had_heard: int = 0
+
+    async def round(self) -> int:
+        """Some milliseconds of it; nothing where a message has come since the last round."""
+        had_heard, self._had_heard = self._had_heard, self.heard()
+        if had_heard != self._had_heard:
+            return 0
+        await asyncio.sleep(BETWEEN_STEPS_S)
+        return len(list(islice(self.steps, STEPS_AT_A_TIME)))
 
 
 class ProcessRole(StrEnum):

@@ -1,7 +1,8 @@
-"""Patterns of what people say, compiled when they are first looked for: there are hundreds, and a start would wait for them all."""
+"""Patterns of what people say, compiled when they are first looked for: there are thousands, and a start would wait for them all."""
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from itertools import chain
 from typing import Any, cast
 from weakref import WeakSet
 
@@ -61,12 +62,15 @@ TO_BE_PREPARED: list[Callable[[], object]] = []
 """What else the first message would wait for."""
 
 
+def preparations() -> Iterator[object]:
+    """Each step prepares one of those that there are now."""
+    return chain((one.search("") for one in list(_ALL)), (prepare() for prepare in TO_BE_PREPARED))
+
+
 def compile_all() -> None:
     """Now, so that no message waits for it."""
-    for one in list(_ALL):
-        one.search("")
-    for prepare in TO_BE_PREPARED:
-        prepare()
+    for _ in preparations():
+        pass
 
 
 def phrase(source: str, flags: int = 0) -> re.Pattern[str]:

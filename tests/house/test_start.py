@@ -4,6 +4,7 @@ import subprocess
 import sys
 
 from bot.platforms import MAKERS
+from bot.tasks import STEPS_AT_A_TIME, Warmer
 
 LATE = (
     "alembic", "jinja2", "procrastinate", "psycopg", "pypinyin", "python_calamine", "requests", "resvg_py", "rich",
@@ -21,3 +22,10 @@ def test_a_start_loads_nothing_that_only_some_need() -> None:
     ).stdout.split()
 
     assert set(LATE) & set(loaded) == set()
+
+
+async def test_what_messages_need_is_prepared_only_while_nobody_writes() -> None:
+    steps = iter(range(STEPS_AT_A_TIME + 1))
+    warmer = Warmer(steps, heard=iter((0, 3, 3, 3)).__next__)
+
+    assert [await warmer.round() for _ in range(4)] == [STEPS_AT_A_TIME, 0, 1, 0]

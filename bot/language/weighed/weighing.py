@@ -4,7 +4,7 @@ import json
 import zlib
 from array import array
 from bisect import bisect_left
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import lru_cache
 from importlib.resources import files
 from itertools import accumulate
@@ -144,11 +144,16 @@ def speaks_for(table: str, noticed: Noticed) -> float:
     return whether.weights(*noticed)[whether.answers.index(YES)]
 
 
-def load_all() -> None:
-    """Now, so that no message waits for it."""
+def loadings() -> Iterator[Table]:
+    """Each step loads one."""
     for file in files("bot.language.weights").iterdir():
         if file.name.endswith(".bin"):
-            shipped(file.name.removesuffix(".bin"))
+            yield shipped(file.name.removesuffix(".bin"))
+
+
+def load_all() -> None:
+    """Now, so that no message waits for it."""
+    list(loadings())
 
 
 def shown(said: Said) -> str:
