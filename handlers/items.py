@@ -151,7 +151,7 @@ def _everywhere(message: Message, work: Work, state: str, named: Sequence[str] =
     which_problem.show(message, work, shown)
     if len(chosen) <= TOLD_IN_FULL and message.says(ProblemCue.HISTORY):
         return Reply("\n".join(_history(message, work, case) for case in chosen))
-    lines = [_summary(message, whose, cases)]
+    lines = [_summary(message, whose, cases), *_those_asked_for(message, state, chosen)]
     branch = ""
     for case, called in zip(shown, _called(shown), strict=True):
         if case.item.branch != branch:
@@ -161,6 +161,12 @@ def _everywhere(message: Message, work: Work, state: str, named: Sequence[str] =
     if len(chosen) > len(shown):
         lines.append(f"另有{len(chosen) - len(shown)}项，可以按支部查询，例如“{branch}整改情况”。")
     return Reply("\n".join(lines))
+
+
+def _those_asked_for(message: Message, state: str, chosen: Sequence[Case]) -> list[str]:
+    """Where the line above counts others than those that are listed."""
+    is_counted = state in ("open", "all", "overdue", "closed") and _such(message, state) != "这样"
+    return [] if is_counted else [f"{_such(message, state)}的有{len(chosen)}项：".replace("这样", "您问")]
 
 
 def _such(message: Message, state: str) -> str:

@@ -45,7 +45,7 @@ def answered(
     """
     typed, shown = heard.incoming.text, partial(alone, is_pieced=True)
     usual = partial(all_he_tells.on_its_card, message, heard.typed, usual, work, may_write=may_write)
-    if _is_as_he_has_typed_it(message):
+    if is_as_he_has_typed_it(message):
         usual = partial(word_to_one.on_its_card, message, typed, usual, work, may_write=may_write)
         usual = partial(deed_first.on_its_card, message, usual, work, may_write=may_write)
         usual = partial(agenda_told.on_its_card, message, typed, usual, shown, work, may_write=may_write)
@@ -60,7 +60,7 @@ def answered(
     return told_beside_it.rather_than(usual(), message, shown, work, may_write=may_write)
 
 
-def _is_as_he_has_typed_it(message: Message) -> bool:
+def is_as_he_has_typed_it(message: Message) -> bool:
     """To us alone, nothing secret, and nothing of which the unit has taught us what it means."""
     is_open = message.is_typed_in_private and message.intent is not Intent.REFUSE_SECRET
     return is_open and not message.reader.was_taught(message.text, message.sender, message.at)

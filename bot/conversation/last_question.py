@@ -242,6 +242,10 @@ def asked_since(message: Message, moment: datetime, work: Work) -> bool:
     return last is not None and last.asked_at > moment
 
 
+def forget(address: Address, work: Work) -> None:
+    work.pending.drop(_place(address))
+
+
 def kept(message: Message, work: Work) -> Pending | None:
     last = work.pending.get(_place(message.address))
     fresh = last is not None and last.expires_at > message.at and last.asked_at.date() == message.today

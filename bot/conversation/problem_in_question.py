@@ -110,6 +110,8 @@ def _in_question(message: Message, said: Said, after: After, work: Work) -> InQu
     asking = [one for one in cases if one.request is not None]
     if numbered := by_number(said, cases):
         found, is_sure = numbered, is_of_its_course and not said.event()
+    elif words.is_of_a_duty(said.words):
+        return None
     elif branches := list(dict.fromkeys([*named, *called])):
         found = [one for branch in branches for one in _of_a_branch(said, branch, cases, before)]
         is_sure = (is_of_its_course and bool(before or called)) or _names_its_matter(said, found)

@@ -11,7 +11,9 @@ from bot import refusals
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, TAKE_YOUR_TIME, Incoming, Reply
 from bot.conversation import (
+    asked_and_urged,
     binding,
+    every_question,
     in_a_group,
     in_pieces,
     just_shown,
@@ -91,6 +93,23 @@ class Dialogue:
         work.acting(
             actor=heard.speaker.account, source=heard.incoming.address.platform, message_id=heard.incoming.id
         )
+        usual = partial(self._as_a_whole, message, heard, work, may_write=may_write)
+        if heard.sense.plain or not last_looks.is_as_he_has_typed_it(message):
+            return usual()
+        typed, alone = heard.incoming.text, partial(self._one_part, heard, work)
+        usual = partial(every_question.answered, message, typed, usual, alone, work, may_write=may_write)
+        return asked_and_urged.answered(message, typed, usual, alone, work, may_write=may_write)
+
+    def _one_part(self, whole: Heard, work: Work, words: str) -> Reply:
+        """Some of its words, with all the looks that a message gets."""
+        heard = self.hear(replace(whole.incoming, text=words), whole.roster)
+        if heard.speaker is None or not heard.text:
+            return NOTHING
+        if heard.sense.only_reads:
+            self.remember(heard, work)
+        return self._as_a_whole(self._listener.message(heard, heard.speaker), heard, work, may_write=True)
+
+    def _as_a_whole(self, message: Message, heard: Heard, work: Work, *, may_write: bool) -> Reply:
         goes_on, is_plain = partial(self._context.goes_on, message, work), bool(heard.sense.plain)
         if card := row_apart.answered(message, goes_on, work, is_plain=is_plain, may_write=may_write):
             return card

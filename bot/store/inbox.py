@@ -68,6 +68,7 @@ class Inbox:
     def __init__(self, work: "Work") -> None:
         self._work = work
         self._overlooked = 0
+        self._supposed: list[tuple[Reply, datetime]] = []
 
     def first_time(self, key: str, reply: Reply, to: str | None = None) -> bool:
         """Write down that this was heard, and what is answered to whom; False when it had been heard before."""
@@ -104,7 +105,16 @@ class Inbox:
 
     def _answers(self, to: str, since: datetime, most: int) -> list[tuple[Reply, datetime]]:
         rows = _last_answer(self._work.connection, to=to, since=since, most=most)
-        return [(reply_from_json(answer), at) for answer, at in rows]
+        return [*self._supposed, *((reply_from_json(answer), at) for answer, at in rows)][:most]
+
+    @contextmanager
+    def supposing(self, reply: Reply) -> Iterator[None]:
+        """As if that had just been answered, in the chat of this turn."""
+        self._supposed.insert(0, (reply, self._work.at))
+        try:
+            yield
+        finally:
+            self._supposed.pop(0)
 
     @contextmanager
     def overlooking(self, newest: int) -> Iterator[None]:

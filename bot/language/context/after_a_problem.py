@@ -130,6 +130,16 @@ def names_one(words: str) -> bool:
     return _THAT_ONE.search(words) is not None
 
 
+_A_DUTY = phrase("党费(?:收?缴|收齐)?|谈心谈话|谈[心话]")
+_OF_ITS_RECORDS = phrase("记录|登记簿|台账|本子?(?![月季周人年])|简单|问题|缺|补|写|[报交]的|[这那][一两几]?[个条件项份](?!月|季度)|的事")
+
+
+def is_of_a_duty(words: str) -> bool:
+    """12月党费收缴进度如何 is of the dues, though a problem has the same words."""
+    is_of_a_problem = _ONLY_OF_PROBLEMS.search(words) or _OF_ITS_RECORDS.search(words)
+    return _A_DUTY.search(words) is not None and not is_of_a_problem
+
+
 def has_another_subject(said: Said, problems: Sequence[str]) -> bool:
     """七支部党费交了没, where none of its problems is about dues."""
     subjects = [*_A_SUBJECT.findall(said.words), *map(said.marks.plain, _A_MEETING.findall(said.text))]

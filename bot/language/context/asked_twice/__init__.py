@@ -1,0 +1,1 @@
+"""A message that asks two or three things, whatever they are: where each ends, and what it leaves out [decision 259]."""
