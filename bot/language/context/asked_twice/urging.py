@@ -1,9 +1,15 @@
-"""谁还没补学，催一下他们: who is asked for in the first half is to be reminded by the second."""
+"""谁还没补学，催一下他们: those who are asked for are to be reminded, in the same message or in the next [decision 260]."""
 
+import re
+from datetime import date
 from typing import NamedTuple
 
 from bot.language.context.asked_twice import cutting
 from bot.language.marking import mood
+from bot.language.marking.branches import ALL, OWN
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import BRANCH, DAY, NAME, PART, PERIOD, TIME
+from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.normalise import clean
 
@@ -13,30 +19,86 @@ class AskedAndUrged(NamedTuple):
     order: str
 
 
-_URGES = "催|提醒(?!我)|督促|敲打|[让叫](?:他们|大家|各)|通知(?:一?下)?(?:他们|这|那)"
+class OfAll(NamedTuple):
+    """By when, and the people or branches that are `spared`; what is `owed`, where he says it himself."""
+
+    until: date | None
+    spared: list[str]
+    owed: str
+
+
+_THEM = "(?:他们|她们|[这那](?:些|[几两三]?[个位家])(?:支部|人|同志)?|[没未缺欠][^，。]{0,2}的人?)(?:的?书记)?"
+_URGES = (
+    f"催|提醒(?!我)|提个醒|督促|敲[打敲]|[让叫请](?:{_THEM}|组长|其)|(?:通知|告诉)(?:一?下)?{_THEM}"
+    f"|[跟和给]{_THEM}都?(?:[说讲](?:一?[下声])|发个?消息|提个醒|敲)"
+)
 MAY_URGE = phrase(_URGES)
-_ORDER_BEGINS = phrase(
-    f"(?:(?<=[，。；？！ ])[^，。；？！ ]*?|(?<=[吗啊呀呢的完齐学交开课会话诺够收期查改谁个家些]))"
-    f"(?:有的话|然后|顺[便手]|并且?|再|麻烦你?|请|你|[帮替]我|[都就也先]|一[起并块]儿?|挨个|给他们|发个?)*(?:{_URGES})"
-)
+_CLAUSE = phrase("[^，。；？！ ]+[，。；？！ ]*")
+_LEADS = "要是有|有的话|完了|然后|顺[便手]|并且?|再|麻烦你?|请|你|[帮替]我|[都就也先]|一[起并块]儿?|挨个儿?|给他们|发个?"
+_ORDER_BEGINS = phrase(f"(?<=[吗啊呀呢的完齐学交开课会话诺够收期查改谁个家些来看])(?:{_LEADS})*(?:{_URGES})")
 _ONLY_LEADS_TO_IT = phrase(
-    "^(?:(?:如果|要是|若|如)?还?有的?话?(?=[，就都帮请麻给催提])|查[到出完][来了]?(?:[以之]?后)?|看完|列出来|有几个|然后|顺[便手]|并且?|再|[，就])+"
+    "^(?:(?:如果|要是|若|如)?还?有的?话?(?=[，就都帮请麻给催提叫让你])|查[到出完][来了]?(?:[以之]?后)?|完了|然后|顺[便手]|并且?|再|[，就])+"
 )
-_WANTS_A_LIST = phrase("谁|哪|有没有|[查看列]|名单|[吗没]$|几[个家]")
-_IS_NO_ORDER = phrase("[催醒][过了的]|[不别甭]用?要?再?(?:催|提醒)了?$|要不要|[怎咋]么|：")
-_OF_ANOTHER_MATTER = phrase("另外|对了|还有.{0,2}事")
+_WANTS_A_LIST = phrase("谁|哪|有没有|[查看列]|名单|[吗没不得][？，。 ]*$|几[个家条]|多少")
+_IS_NO_ORDER = phrase("[催醒][过的]|^[^，。]*[不别甭]用?要?再?(?:催|提醒)[^，。]{0,2}$|要不要|[怎咋]么|：|另外(?![那几两])|对了|还有.{0,2}事|[吗？]$")
 
 
 def halves(typed: str) -> AskedAndUrged | None:
+    """The order begins behind the last clause that asks; where he has dictated, before the words that urge."""
     if len(typed) > cutting.LONGEST or not MAY_URGE.search(typed) or mood.forwarded(typed):
         return None
     words = clean(typed)
-    begins = _ORDER_BEGINS.search(words, cutting.SHORTEST // 2)
-    if begins is None:
-        return None
-    question, order = words[: begins.start()].rstrip("，。； "), words[begins.start() :]
-    if MAY_URGE.search(question) or _IS_NO_ORDER.search(order) or _OF_ANOTHER_MATTER.search(order):
-        return None
-    if not _WANTS_A_LIST.search(question.rstrip("？")):
+    urges = MAY_URGE.search(words)
+    before = [one for one in _CLAUSE.finditer(words) if urges and one.end() <= urges.start()]
+    asking = [one.end() for one in before if cutting.asks(one[0].rstrip("，。；！ "))]
+    dictated = _ORDER_BEGINS.search(words, cutting.SHORTEST // 2)
+    begins = asking[-1] if asking else dictated.start() if dictated else 0
+    question, order = words[:begins].rstrip("，。； "), words[begins:]
+    if not _WANTS_A_LIST.search(question) or MAY_URGE.search(question) or _IS_NO_ORDER.search(order):
         return None
     return AskedAndUrged(question, _ONLY_LEADS_TO_IT.sub("", order))
+
+
+_SOMEBODY = f"(?:(?:{NAME}|{BRANCH})(?:同志)?[、和跟]?)+"
+_SPARED = phrase(
+    f"除了?{_SOMEBODY}(?:[以之]?外)?"
+    f"|{_SOMEBODY}(?:除外|[^，。]{{0,8}}?，?(?:就|先)*(?:不用|别|甭|不必)再?(?:催|提醒|管|发)[他她]?们?了?|[^，。]{{0,6}}(?:过[^，。]{{0,3}}了|当面说|自己说))"
+)
+_BY_A_DAY = phrase(f"(?:最[迟晚]|别拖过|不能?超过|务必|[在于])*(?:{DAY}|{PERIOD})+(?:{PART}|{TIME}|下班)*(?:[之以]?[前内])?")
+_ONLY_URGES = phrase(
+    f"{_URGES}|{_THEM}|{_LEADS}|其[他它余]的?(?:几[个位])?|[剩余]下的?|别[的人]|另外|有?没[^，。]的|一[下声次遍哈]|[帮代][忙为着]|辛苦|烦|谢谢|统一|逐一|就行|抓紧|尽快|赶紧"
+    "|组长|书记|其|于|敲|必须|到位|整改|完成|组织|填报|[交补弄改做谈填写开去验办报上][完好齐足够掉起]?来?|[，。；！～~ 给让了吧呗哈啊呀下一钟儿]"
+)
+_NOT_YET, _PEOPLE = "(?:今年)?还?[没未]有?(?:完成|[做交写填搞报作]|登记|参加)?过?", "的(?:人|同志|党员)?"
+_THOSE_WHO = {
+    "talk": phrase(f"{_NOT_YET}(?:谈心谈话|谈过?[心话]){_PEOPLE}"),
+    "make_up": phrase(f"(?:{_NOT_YET}|欠)补学{_PEOPLE}"),
+    "volunteering": phrase(f"志愿(?:服务)?(?:次数|时长)?还?(?:不够|没做?够|[没不]达标){_PEOPLE}"),
+    "pledge": phrase(f"{_NOT_YET}[承践评]诺(?:情况|书)?{_PEOPLE}"),
+}
+_WHY = phrase("(?:^|(?<=[，。 ]))[^，。]{0,4}(?:问我|等着|要汇总|年底了)[^，。]{0,4}(?=[，。 ])")
+
+
+def of_all(said: Said) -> OfAll | None:
+    """None where it says more than that they are to see to it, or picks some of them."""
+    spared = said.part("".join(one[0] for one in _SPARED.finditer(said.text)))
+    text = _WHY.sub("", _SPARED.sub("", said.text))
+    by_a_day = [one[0] for one in _BY_A_DAY.finditer(text)]
+    rest = said.marks.plain(_BY_A_DAY.sub("", text))
+    owed = next((what for what, words in _THOSE_WHO.items() if words.search(rest)), "")
+    rest = _THOSE_WHO[owed].sub("", rest) if owed else rest
+    if not MAY_URGE.search(rest) or by_a_day[1:] or _ONLY_URGES.sub("", rest):
+        return None
+    branches = list(spared.values(BRANCH))
+    if ALL in branches or OWN in branches or len(spared.known()) != len(re.findall(NAME, spared.text)):
+        return None
+    until = _until(said.part(by_a_day[0]).aside()) if by_a_day else None
+    if by_a_day and (until is None or until < said.today):
+        return None
+    return OfAll(until, [*branches, *(one.name for one in spared.known())], owed)
+
+
+def _until(said: Said) -> date | None:
+    """Of a week or a month, its last day."""
+    days = said.span(Tense.FUTURE)
+    return said.glance(Tense.FUTURE) or (date.fromisoformat(days["to"]) if days else None)
