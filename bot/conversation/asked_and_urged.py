@@ -48,7 +48,7 @@ def answered(
     if waits is not None and not is_a_guess(waits):
         return usual()
     both = urging.halves(typed)
-    of_all = _of_all_listed(message, typed, work) if both is None else None
+    of_all = _of_all_listed(message, typed, work, in_one=False) if both is None else None
     if both is None and of_all is None:
         return usual()
     if not may_write:
@@ -68,7 +68,7 @@ def _one_after_the_other(message: Message, both: urging.AskedAndUrged, alone: Al
     if listed.wrote or listed.waits or listed.is_refused or not replies.answers(listed.reply.text):
         raise Unwanted
     with work.inbox.supposing(listed.reply):
-        of_all = _of_all_listed(message, both.order, work)
+        of_all = _of_all_listed(message, both.order, work, in_one=True)
         urged = tried(message, partial(_card, of_all, work) if of_all else partial(alone, both.order), work)
     if __import__("os").environ.get("DBG"): print("      ?", bool(of_all))
     if not _reminds(urged) and not (of_all and not urged.wrote):
@@ -76,9 +76,9 @@ def _one_after_the_other(message: Message, both: urging.AskedAndUrged, alone: Al
     return joined([listed.reply, urged.reply])
 
 
-def _of_all_listed(message: Message, words: str, work: Work) -> Message | None:
+def _of_all_listed(message: Message, words: str, work: Work, *, in_one: bool) -> Message | None:
     """The reminder, in the words that say of which group or which step it is: his question's, unless he says who."""
-    order = urging.of_all(message.reader.marked(words, message.sender, message.at))
+    order = urging.of_all(message.reader.marked(words, message.sender, message.at), is_behind_its_question=in_one)
     last = last_question.just_before(message, work) if order and not order.owed else None
     if order is None:
         return None
@@ -104,7 +104,7 @@ def _to_their_secretaries(message: Message, asked: Reading, order: urging.OfAll,
 
 
 def _owed(question: Message, asked: Reading) -> Slots:
-    """Nothing where the list was of one person or branch, or none of our reminders is of it."""
+    """Nothing where the list was of one person, or none of our reminders is of it."""
     slots, by = asked.slots, question.sender
     if "name" in slots or "item" in slots or asked.intent not in (Intent.QUERY_ITEMS, Intent.QUERY_MISSING):
         return {}
@@ -113,8 +113,11 @@ def _owed(question: Message, asked: Reading) -> Slots:
     ):
         return {"what": "verifiers"}
     if by.roles:
-        is_of_all = slots.get("branch") == ALL and slots.get("state") in (None, "open", "overdue", "in_hand")
-        return reminder_of(asked) if is_of_all and not question.says(ProblemCue.EXTENSION) else {}
+        is_owed = slots.get("state") in (None, "open", "overdue", "in_hand")
+        owed = reminder_of(asked) if is_owed and not question.says(ProblemCue.EXTENSION) else {}
+        branch = slots.get("branch", by.branch)
+        is_of_another = branch != by.branch and "branches" not in slots and owed.get("what") == "item"
+        return owed if branch == ALL else {**owed, "branch": branch} if is_of_another else {}
     if slots.get("event") == Event.GROUP_MEETING and "duty" not in slots and slots.get("what") in (None, "owed"):
         return {"what": "leaders"}
     within = {"within": slots["period"]} if slots.get("duty") == "make_up" and "period" in slots else {}

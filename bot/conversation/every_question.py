@@ -4,7 +4,7 @@ Nothing is written by it but the note that a file has been sent.
 """
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 
 from bot.chat import Reply
@@ -82,6 +82,7 @@ def answered(
     marked = partial(message.reader.marked, speaker=message.sender, at=message.at)
     first, *others = in_full.questions(parts, marked)
     each = [_best(message, first, alone, work), *(_best(message, one, afresh, work) for one in others)]
+    each[1] = _unless_it_goes_on(message, each[0], each[1], alone, work)
     if __import__("os").environ.get("DBG"):
         for one in each: print("      ?", one.words, one.question.leans, one.is_good, _is_in(whole.reply,one.answer.reply), repr(one.answer.reply.text[:60]))
     instead = [] if _is_a_deed(whole) and any(_is_a_deed(one.answer) for one in each) else _instead(whole, usual, each)
@@ -94,13 +95,26 @@ def _instead(whole: Tried, usual: Callable[[], Reply], each: Sequence[Answered])
     is_poor = not (_only_tells(whole) and answers.is_sure(whole.reply.text))
     only_to = [one for one in each if one.is_all_of(whole.reply)]
     if len({*standing, *only_to}) < 2:
-        return []
+        first = each[0]
+        is_passed_over = first in standing and first.is_good and not answers.touches(first.words, whole.reply.text)
+        is_passed_over = is_passed_over and not _is_in(whole.reply, first.answer.reply)
+        return [one.told for one in _each_once([one for one in each if one.is_good])] if is_passed_over else []
     lost = [one for one in standing if one.is_good and one.is_lost_in(whole.reply, surely=is_poor or bool(only_to))]
     if not lost:
         return [usual, *(one.told for one in standing if not one.is_good and one not in only_to)] if only_to else []
     if is_poor or only_to or all(one in standing and one.is_good for one in each):
         return [one.told for one in _each_once([one for one in each if one in standing or one in only_to])]
     return [*(one.told for one in lost), usual]
+
+
+def _unless_it_goes_on(message: Message, first: Answered, second: Answered, alone: Alone, work: Work) -> Answered:
+    """It leans no more where it gets the same answer in full as it would get as his next message."""
+    if not (first.is_good and second.is_good and second.question.leans):
+        return second
+    with work.savepoint(keep=False), work.inbox.supposing(first.in_earnest()):
+        as_the_next = tried(message, partial(alone, second.question.said), work).reply
+    is_sure = as_the_next.text == second.answer.reply.text and not replies.is_hedged(as_the_next.text)
+    return replace(second, question=second.question._replace(leans=False)) if is_sure else second
 
 
 def _on_trial(message: Message, answer: Callable[[], Reply], work: Work) -> Tried:

@@ -11,7 +11,7 @@ from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, ITEM, NAME,
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-A_FEW_WORDS = 5
+A_FEW_WORDS = 10
 
 Marked = Callable[[str], Said]
 
@@ -35,7 +35,7 @@ _ONLY_ANOTHER = phrase(
     f"那么?(?=.)|{ANY_MARK.pattern}|[的呢也都再又并]|要$|来一?[张份]|一[并起块]儿?|那[周天次]|[查看发导报给瞅](?:一?[下眼份]|我)?|几次|多少"
 )
 _SUBJECTS = phrase(
-    "|".join([*(one.words.pattern for one in TOPICS), "书记|组长|委员|任期|换届|生日|通知|提醒|台账|名册|报告|通报|总结|小组|[^代]表|自学|没办|功能|干点?啥"])
+    "|".join([*(one.words.pattern for one in TOPICS), "书记|组长|委员|任期|换届|生日|通知|提醒|台账|名册|报告|通报|总结|小组|[^代]表|自学|没办|[逾超到]期|办法|笔记|分以[上下]|评议|功能|干点?啥"])
 )
 _THEY = phrase("(?<![其吉])[他她](?:们(?:支部)?)?(?![俩家人])")
 _OF_OTHERS = phrase("[我咱俺]|全院|[各哪].?支部|哪[几些]|[哪谁]家|按?规定|要求|一般|标准|办法|怎么|咋|算不?算?|一年|每[年月季]|最[多少长]")
@@ -45,8 +45,10 @@ _A_PAPER_OF_IT = phrase("(?:台账|明细|记录|名单|材料)(?![都有是在]
 _WHAT_IT_COSTS = phrase("(?:不|没有?)[开搞做上办交改](?:的话)?[要会得]?扣(?:几|多少|不扣)?分.?")
 _LIKEWISE = phrase("呢|一[并起块]")
 _A_PROBLEM = phrase("支部的?[0-9]+号")
+_OF_A_PROBLEM = phrase("[0-9]+号.*(?:退回|验收|延期|到期)")
 _OF_ALL = phrase("全院|各个?支部")
 _A_CERTAIN_BRANCH = phrase("第?[0-9一二三四五六七八九十]{1,3}党?支部")
+_ONE_FIGURE_MORE = phrase("[得扣]?(?:几|多少)分.?|几颗?星|扣.?哪了?|(?:组长|书记)是..?")
 _POINTS_BACK = phrase("^(?:[这那](?![周月星礼]|个?(?:月|星期|礼拜|季度))|其中|里面|都|各(?!支)|分别|支部(?:会|扣)|是(?!不是)|还是|或者|就是|要不|不[^，]{1,3}的话)")
 
 
@@ -93,13 +95,13 @@ def _behind(part: Part, before: Said, whose: str, marked: Marked) -> Question:
         return Question(words, _with_its_talk(part, "", marked), not (part.turns or _subject(marked(part.leads + words))))
     if _WHAT_IT_COSTS.fullmatch(words):
         return Question(words, [_subject(before) + words])
-    if _A_CERTAIN_BRANCH.match(words) and len(words) > A_FEW_WORDS * 2:
+    if (_A_CERTAIN_BRANCH.match(words) and len(words) > A_FEW_WORDS) or _OF_A_PROBLEM.match(words):
         return Question(words, [words])
-    if not _subject(said) or _POINTS_BACK.match(words) or len(words) <= A_FEW_WORDS:
+    if not _subject(said) or _POINTS_BACK.match(words) or _ONE_FIGURE_MORE.fullmatch(words):
         is_its_paper = _A_PAPER_OF_IT.match(words) is not None and not before.event()
-        return Question(words, [_all_it_names(before) + words], leans=not is_its_paper)
+        return Question(words, [_all_it_names(before, said) + words], leans=not is_its_paper)
     if _A_PAPER_OF_IT.match(words):
-        return Question(words, [_all_it_names(before) + words], leans=before.event() is not None)
+        return Question(words, [_all_it_names(before, said) + words], leans=before.event() is not None)
     if _topic(said) == _topic(before) and not (_whose(said) or ANY_MARK.search(said.text) or _OF_OTHERS.search(words)):
         return Question(words, [_whose(before) + words], leans=True)
     if _whose(said) or said.first(ITEM) or _OF_OTHERS.search(words):
@@ -138,9 +140,11 @@ def _subject(said: Said) -> str:
     return said.marks.plain(named[0]) if named else found[0] if found else ""
 
 
-def _all_it_names(said: Said) -> str:
-    """Whose, when and what."""
+def _all_it_names(said: Said, later: Said) -> str:
+    """Whose, when and what, as far as the `later` question does not say that itself."""
     if item := re.search(ITEM, said.text):
         return said.marks.plain(item[0])
     whose = _whose(said) or "我" * bool(_HIS_OWN.search(said.words))
-    return whose + said.marks.plain("".join(re.findall(_WHEN, said.text))) + _subject(said)
+    when = said.marks.plain("".join(re.findall(_WHEN, said.text)))
+    has_its_own = _whose(later) or _HIS_OWN.search(later.words)
+    return whose * (not has_its_own) + when * (not re.search(_WHEN, later.text)) + _subject(said)

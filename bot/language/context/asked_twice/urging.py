@@ -8,7 +8,7 @@ from bot.language.context.asked_twice import cutting
 from bot.language.marking import mood
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY, NAME, PART, PERIOD, TIME
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.normalise import clean
@@ -29,8 +29,8 @@ class OfAll(NamedTuple):
 
 _THEM = "(?:他们|她们|[这那](?:些|[几两三]?[个位家])(?:支部|人|同志)?|[没未缺欠][^，。]{0,2}的人?)(?:的?书记)?"
 _URGES = (
-    f"催|提醒(?!我)|提个醒|督促|敲[打敲]|[让叫请](?:{_THEM}|组长|其)|(?:通知|告诉)(?:一?下)?{_THEM}"
-    f"|[跟和给]{_THEM}都?(?:[说讲](?:一?[下声])|发个?消息|提个醒|敲)"
+    f"催|提醒(?!我)|提个醒|督促|敲[打敲]|[戳@]一?下|[让叫请](?:{_THEM}|组长|其)|(?:通知|告诉|要求|招呼)(?:一?下)?{_THEM}"
+    f"|[跟和给]{_THEM}都?(?:[说讲](?:一?[下声])|发个?消息|提个醒|敲|吆喝|打个?招呼)|(?<=的都)说一声"
 )
 MAY_URGE = phrase(_URGES)
 _CLAUSE = phrase("[^，。；？！ ]+[，。；？！ ]*")
@@ -39,7 +39,7 @@ _ORDER_BEGINS = phrase(f"(?<=[吗啊呀呢的完齐学交开课会话诺够收�
 _ONLY_LEADS_TO_IT = phrase(
     "^(?:(?:如果|要是|若|如)?还?有的?话?(?=[，就都帮请麻给催提叫让你])|查[到出完][来了]?(?:[以之]?后)?|完了|然后|顺[便手]|并且?|再|[，就])+"
 )
-_WANTS_A_LIST = phrase("谁|哪|有没有|[查看列]|名单|[吗没不得][？，。 ]*$|几[个家条]|多少")
+_WANTS_A_LIST = phrase("谁|哪|有没有|[查看列]|名单|[吗没不得][？，。 ]*$|几[个家条位]|多少|情况|吧？")
 _IS_NO_ORDER = phrase("[催醒][过的]|^[^，。]*[不别甭]用?要?再?(?:催|提醒)[^，。]{0,2}$|要不要|[怎咋]么|：|另外(?![那几两])|对了|还有.{0,2}事|[吗？]$")
 
 
@@ -67,7 +67,7 @@ _SPARED = phrase(
 _BY_A_DAY = phrase(f"(?:最[迟晚]|别拖过|不能?超过|务必|[在于])*(?:{DAY}|{PERIOD})+(?:{PART}|{TIME}|下班)*(?:[之以]?[前内])?")
 _ONLY_URGES = phrase(
     f"{_URGES}|{_THEM}|{_LEADS}|其[他它余]的?(?:几[个位])?|[剩余]下的?|别[的人]|另外|有?没[^，。]的|一[下声次遍哈]|[帮代][忙为着]|辛苦|烦|谢谢|统一|逐一|就行|抓紧|尽快|赶紧"
-    "|组长|书记|其|于|敲|必须|到位|整改|完成|组织|填报|[交补弄改做谈填写开去验办报上][完好齐足够掉起]?来?|[，。；！～~ 给让了吧呗哈啊呀下一钟儿]"
+    "|方便的话|[查看]一?下|发[个条送]|还|本人|感谢|一定|搞定|落实|赶快|直接|组长|书记|其|于|敲|必须|到位|整改|完成|组织|填报|[交补弄改做谈填写开去验办报上收登][完好齐足够掉起]?来?|[，。；！～~ 给让了吧呗哈啊呀下一钟儿]"
 )
 _NOT_YET, _PEOPLE = "(?:今年)?还?[没未]有?(?:完成|[做交写填搞报作]|登记|参加)?过?", "的(?:人|同志|党员)?"
 _THOSE_WHO = {
@@ -76,18 +76,29 @@ _THOSE_WHO = {
     "volunteering": phrase(f"志愿(?:服务)?(?:次数|时长)?还?(?:不够|没做?够|[没不]达标){_PEOPLE}"),
     "pledge": phrase(f"{_NOT_YET}[承践评]诺(?:情况|书)?{_PEOPLE}"),
 }
-_WHY = phrase("(?:^|(?<=[，。 ]))[^，。]{0,4}(?:问我|等着|要汇总|年底了)[^，。]{0,4}(?=[，。 ])")
+_WHY = phrase("(?:^|(?<=[，。 ]))[^，。]{0,4}(?:问我|等着|要汇总|年底了|后腿)[^，。]{0,4}(?=[，。 ]|$)")
 
 
-def of_all(said: Said) -> OfAll | None:
-    """None where it says more than that they are to see to it, or picks some of them."""
+A_FEW_MORE = 6
+_NAMES_SOMETHING = phrase(f"{NAME}|{BRANCH}|{EVENT}|{ITEM}|{TIME}")
+_A_MATTER = phrase("[不别第前后带]|[0-9]|材料|总结|照片|报告|心得|笔记|党费|学习|会|来|到|找")
+
+
+def of_all(said: Said, *, is_behind_its_question: bool) -> OfAll | None:
+    """None where it says more than that they are to see to it, or picks some of them.
+
+    Behind its question it can be of little else, and may have some words that we do not know.
+    """
     spared = said.part("".join(one[0] for one in _SPARED.finditer(said.text)))
     text = _WHY.sub("", _SPARED.sub("", said.text))
     by_a_day = [one[0] for one in _BY_A_DAY.finditer(text)]
     rest = said.marks.plain(_BY_A_DAY.sub("", text))
     owed = next((what for what, words in _THOSE_WHO.items() if words.search(rest)), "")
     rest = _THOSE_WHO[owed].sub("", rest) if owed else rest
-    if not MAY_URGE.search(rest) or by_a_day[1:] or _ONLY_URGES.sub("", rest):
+    if not MAY_URGE.search(rest) or by_a_day[1:] or _NAMES_SOMETHING.search(_BY_A_DAY.sub("", text)):
+        return None
+    left = _ONLY_URGES.sub("", rest)
+    if len(left) > (A_FEW_MORE if is_behind_its_question else 0) or _A_MATTER.search(left):
         return None
     branches = list(spared.values(BRANCH))
     if ALL in branches or OWN in branches or len(spared.known()) != len(re.findall(NAME, spared.text)):
