@@ -48,7 +48,8 @@ class Answered:
         reply = self.answer.reply
         if _is_in(whole, reply):
             return False
-        return surely or self.question.is_apart or reply.document is not None or not answers.touches(self.words, whole.text)
+        surely = (surely or self.question.is_apart) and not replies.is_hedged(reply.text)
+        return surely or reply.document is not None or not answers.touches(self.words, whole.text)
 
     def told(self) -> Reply:
         """Where the answer does not say what it is of, his words do."""
@@ -96,7 +97,8 @@ def _instead(whole: Tried, usual: Callable[[], Reply], each: Sequence[Answered])
     only_to = [one for one in each if one.is_all_of(whole.reply)]
     if len({*standing, *only_to}) < 2:
         first = each[0]
-        is_passed_over = first in standing and first.is_good and not answers.touches(first.words, whole.reply.text)
+        is_sure = first in standing and first.is_good and not replies.is_hedged(first.answer.reply.text)
+        is_passed_over = is_sure and not answers.touches(first.words, whole.reply.text)
         is_passed_over = is_passed_over and not _is_in(whole.reply, first.answer.reply)
         return [one.told for one in _each_once([one for one in each if one.is_good])] if is_passed_over else []
     lost = [one for one in standing if one.is_good and one.is_lost_in(whole.reply, surely=is_poor or bool(only_to))]

@@ -386,13 +386,15 @@ _THEIR_MEETING = {"committee_meeting": "committee", "group_meeting": "group"}
 def _with(beside: PartSaid, word: Reading, said: Said) -> Understanding:
     """One thing at most waits: two cards are one."""
     first = beside.understanding
-    is_a_plan = [one.intent for one in first.readings] == [Intent.PLAN_MEETING]
+    sittings = {(one.intent, one.slots.get("date"), one.slots.get("time")) for one in first.readings}
+    is_a_plan = [one[0] for one in sittings] == [Intent.PLAN_MEETING]  # two may be held as one
     invited = _THEIR_MEETING.get(first.readings[0].slots.get("event", ""), ALL)
     if is_a_plan and word.slots[TO] in (ALL, invited):  # it goes with the invitation
-        plan = {SAID: beside.text, **first.readings[0].slots, "notify": True, "note": word.slots[WORDS]}
-        return Understanding((Reading(Intent.PLAN_MEETING, plan),), first.asked)
+        told = {"notify": True, "note": word.slots[WORDS]}
+        plans = (Reading(one.intent, {SAID: beside.text, **one.slots, **told}) for one in first.readings)
+        return Understanding(tuple(plans), first.asked)
     if first.asked is not None or not CARDS.isdisjoint(one.intent for one in first.readings):
-        told = (Reading(one.intent, {SAID: beside.text, **one.slots}) for one in first.readings)
-        return Understanding((*told, word), first.asked)
+        cards = (Reading(one.intent, {SAID: beside.text, **one.slots}) for one in first.readings)
+        return Understanding((*cards, word), first.asked)
     rest = PartSaid(said.words.replace(beside.text, "").strip("，。； "), Understanding((word,)))
     return Understanding((*first.readings, word), None, (beside, rest))

@@ -8,7 +8,8 @@ from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
-from bot.language.marking.marks import BRANCH
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
@@ -77,6 +78,12 @@ _OF_PROBLEMS = phrase("整改|问题|那[条个项]|签收|[逾超到]期")
 _NOT_OF_THEM = phrase("除了|不用|[别不]催|已经|[交改完好]了|党费|申报|述职|验|通过|退|打回|销|个问题")
 
 
+_TO_MAKE_IT_UP = phrase(
+    f"(?:请|麻烦|帮我)*(?:提醒|催)(?:.?下)?(?:{NAME}[、和跟]?)+，?(?:让[他她]们?)?(?:(?P<by>{DAY})[之以]?前)?把(?:{DAY}的?)?{EVENT}给?补[了上掉完]+。?"
+)
+"""The second half is no make-up of his own, nor of theirs."""
+
+
 def _is_a_deed(one: Reading) -> bool:
     return one.intent in WRITES and one.intent is not Intent.NOTIFY
 
@@ -103,6 +110,10 @@ def urged_at_last(said: Said, understanding: Understanding) -> Understanding | N
     """我的假还没批，催一下: what goes before only says why."""
     if _HIS_LEAVE_HURRIED.search(said.words) and not any(map(_is_a_deed, understanding.readings)):
         return Understanding((reading(Intent.NOTIFY, what="leave"),))
+    if (owed := _TO_MAKE_IT_UP.fullmatch(said.text)) and len(understanding.readings) > 1:
+        until = said.part(owed["by"]).glance(Tense.FUTURE) if owed["by"] else None
+        names = [one.name for one in said.known()]
+        return Understanding((reading(Intent.NOTIFY, what="make_up", names=names, until=until),)) if names else None
     told = [one.intent for one in understanding.readings] == [Intent.LOG_TALK, Intent.NOTIFY]
     if told and _WHAT_WAS_SAID_TO_HIM.search(said.words):
         return replace(understanding, readings=understanding.readings[:1])

@@ -13,9 +13,11 @@ _A_WORD = phrase("[\\w.%]+")
 
 def holds(whole: str, answer: str) -> bool:
     """In these words or in others. A heading counts only by its figures, and by its branch where both name one."""
+    if (problems := set(replies.numbers_in(answer))) and problems <= set(replies.numbers_in(whole)):
+        return True
     first, *rest = replies.without_examples(answer).splitlines() or [""]
-    head = rest[:2] if first.endswith("：") and rest else [first, *rest[:1]]
-    facts = [*_A_FIGURE.findall(first), *_A_BRANCH.findall(first) * bool(_A_BRANCH.search(whole))]
+    head = rest[:1] if first.endswith("：") and rest else [first, *rest[:1]]
+    facts = [*_A_FIGURE.findall(first + head[0]), *_A_BRANCH.findall(first) * bool(_A_BRANCH.search(whole))]
     return all(one in whole for one in facts) and _is_mostly_in(replies.without_examples(whole), "\n".join(head))
 
 

@@ -38,7 +38,7 @@ _IS_NO_QUESTION = phrase(
 
 _ONLY_TELLS = phrase(
     "不(?:知|晓得|清楚|是问|管|大信)|没问|无论|[分记叫说]不[清准]|[我咱]好|[让叫][我俺]|[说讲][他她]|(?<![发给])我就?看|不[用要](?![不.].*[吗不])|(?<![分个级])别(?!的)|问我"
-    "|(?<![我还也])想(?!知道|问|了解|看|查|要)|[我咱]想[让找请]|(?<![需想也还再得是])要[看找]|[他她][说讲]|讲[没有]|[还就][谈说]什么|(?:没|耽误了|攒了|说了)几[个句条天]|说明不|请.{1,2}假嘛|告知各"
+    "|(?<![我还也])想(?!知道|问|了解|看|查|要)|[我咱]想[让找请]|(?<![需想也还再得是])要[看找]|[他她][说讲]|讲[没有]|[还就][谈说]什么|(?:没|耽误了|攒了|说了)几[个句条天]|说明不|不是[^，。]*[吗嘛]|^.{0,3}？$|请.{1,2}假嘛|告知各"
 )
 _A_PAPER_BY_NAME = phrase("台账|名册|报告|通报|总结|记录|明细|(?:考勤|学时|排名|汇总|签到|统计|得分|收缴|安排)表|问题清单|也[要来]")
 _THAT_PAPER = phrase("那[张份个]|原始|他们")
@@ -46,6 +46,7 @@ _THAT_PAPER = phrase("那[张份个]|原始|他们")
 _TURN = "另外?(?:再?问一?下?)?|此外|顺[便带道手]|对了|再就是|再一个(?:就是)?|同时|并(?=告知|说明|查)|再有|完了(?=[你再我])|(?:还有)+(?:就是|一?[个件]事|$|(?![几多哪啥什谁没无]))|以及|然后"
 _NUMBERED = "[123](?:[、.)]|(?![0-9号月日点个项条组支分年次人小天周.:]))|[一二三]是|头一个|第[一二三]个?(?=[，我咱]|$)"
 _OPENS = phrase(f"(?:[嗯哦呃哎啊]|那个(?=[我咱这])|请问|(?P<turn>{_TURN}|{_NUMBERED}))+")
+_ONLY_BUSY = phrase("[^谁哪啥什几多怎咋没吗]+呢")
 _IS_NUMBERED = phrase("[123][、.](?![0-9])")
 _PAUSE = phrase("(?<=[？])[，。；！ ]*|[，。；：！~～… \n]+")
 _A_TURN_WITHIN = phrase(
@@ -73,7 +74,9 @@ def parts(typed: str) -> list[Part]:
         words = clause[opens.end() if opens else 0 :]
         if opens and opens["turn"]:
             leads, turns = "", True
-        if asks(words) or (turns and _IS_NUMBERED.match(clause) and words):
+        if not found and _ONLY_BUSY.fullmatch(words):
+            leads += f"{words}，"
+        elif asks(words) or (turns and _IS_NUMBERED.match(clause) and words):
             found += [Part(one, leads, turns, turns or "？" in words or one != words) for one in _each_paper(words.rstrip("？"))]
             leads, turns = "", False
         elif words and not _IS_NO_QUESTION.search(words):

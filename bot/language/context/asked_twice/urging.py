@@ -40,7 +40,7 @@ _ONLY_LEADS_TO_IT = phrase(
     "^(?:(?:如果|要是|若|如)?还?有的?话?(?=[，就都帮请麻给催提叫让你])|查[到出完][来了]?(?:[以之]?后)?|完了|然后|顺[便手]|并且?|再|[，就])+"
 )
 _WANTS_A_LIST = phrase("谁|哪|有没有|[查看列]|名单|[吗没不得][？，。 ]*$|几[个家条位]|多少|情况|吧？")
-_IS_NO_ORDER = phrase("[催醒][过的]|^[^，。]*[不别甭]用?要?再?(?:催|提醒)[^，。]{0,2}$|要不要|[怎咋]么|：|另外(?![那几两])|对了|还有.{0,2}事|[吗？]$")
+_IS_NO_ORDER = phrase("(?<![帮替代给])我(?:好|[来去再得要先]|自己|当面|私下|回头|挨个|一个个)+[^，。]{0,4}(?:催|提醒|督促|[跟和给]他们)|[催醒][过的]|^[^，。]*[不别甭]用?要?再?(?:催|提醒)[^，。]{0,2}$|要不要|[怎咋]么|：|另外(?![那几两])|对了|还有.{0,2}事|[吗？]$")
 
 
 def halves(typed: str) -> AskedAndUrged | None:
@@ -81,6 +81,7 @@ _WHY = phrase("(?:^|(?<=[，。 ]))[^，。]{0,4}(?:问我|等着|要汇总|年�
 
 A_FEW_MORE = 6
 _NAMES_SOMETHING = phrase(f"{NAME}|{BRANCH}|{EVENT}|{ITEM}|{TIME}")
+_URGES_LATER = phrase(f"(?:{DAY}|{PERIOD}|{PART}|回头|过.天|等等)[再你帮我]*(?:催|提醒|督促)")
 _A_MATTER = phrase("[不别第前后带]|[0-9]|材料|总结|照片|报告|心得|笔记|党费|学习|会|来|到|找")
 
 
@@ -96,6 +97,8 @@ def of_all(said: Said, *, is_behind_its_question: bool) -> OfAll | None:
     owed = next((what for what, words in _THOSE_WHO.items() if words.search(rest)), "")
     rest = _THOSE_WHO[owed].sub("", rest) if owed else rest
     if not MAY_URGE.search(rest) or by_a_day[1:] or _NAMES_SOMETHING.search(_BY_A_DAY.sub("", text)):
+        return None
+    if _URGES_LATER.search(text):
         return None
     left = _ONLY_URGES.sub("", rest)
     if len(left) > (A_FEW_MORE if is_behind_its_question else 0) or _A_MATTER.search(left):
