@@ -4,7 +4,6 @@ One message does what the two do one after the other. Nothing is written or sent
 """
 
 from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
@@ -25,6 +24,7 @@ from bot.language.context import how_it_went, replies
 from bot.language.context.asked_twice import urging
 from bot.language.intents import Intent, PartSaid, Reading, Slots, Understanding
 from bot.language.marking.branches import ALL
+from bot.language.marking.cues import Cue
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import reading
 from bot.language.slots.nudging import ONLY, WORDS
@@ -45,32 +45,31 @@ def answered(
     if not (message.sender.offices or message.sender.roles) or not urging.MAY_URGE.search(typed):
         return usual()
     waits = waiting.current(message, work)
-    if waits is not None and not is_a_guess(waits):
+    if waits is not None and waits.expires_at > message.at and not is_a_guess(waits):
         return usual()
-    both = urging.halves(typed)
-    of_all = _of_all_listed(message, typed, work, in_one=False) if both is None else None
-    if both is None and of_all is None:
+    if both := urging.halves(typed):
+        in_a_row = partial(_one_after_the_other, message, both, alone, work)
+        rather = SecondTry(_has_done_nothing_else, in_a_row, lambda _: True)
+    elif of_all := _of_all_listed(message, typed, work, in_one=False):
+        rather = SecondTry(partial(_has_missed, of_all.reading), partial(_card, of_all, work), _reminds)
+    else:
         return usual()
     if not may_write:
         raise MustWrite
-    if both is not None:
-        in_a_row = partial(_one_after_the_other, message, both, alone, work)
-        return or_rather(message, usual, [SecondTry(_has_done_nothing_else, in_a_row, lambda _: True)], work)
-    assert of_all is not None
-    return or_rather(
-        message, usual, [SecondTry(partial(_has_missed, of_all.reading), partial(_card, of_all, work), _reminds)], work
-    )
+    return or_rather(message, usual, [rather], work)
 
 
 def _one_after_the_other(message: Message, both: urging.AskedAndUrged, alone: Alone, work: Work) -> Reply:
+    lapsed = waiting.current(message, work)
     listed = tried(message, partial(alone, both.question), work)
-    if __import__("os").environ.get("DBG"): print("      ?", both, repr(listed.reply.text[:30]))
-    if listed.wrote or listed.waits or listed.is_refused or not replies.answers(listed.reply.text):
+    asks_back = waiting.current(message, work) not in (None, lapsed)
+    if listed.wrote or asks_back or listed.is_refused or not replies.answers(listed.reply.text):
         raise Unwanted
+    if not both.order:
+        return listed.reply
     with work.inbox.supposing(listed.reply):
         of_all = _of_all_listed(message, both.order, work, in_one=True)
         urged = tried(message, partial(_card, of_all, work) if of_all else partial(alone, both.order), work)
-    if __import__("os").environ.get("DBG"): print("      ?", bool(of_all))
     if not _reminds(urged) and not (of_all and not urged.wrote):
         raise Unwanted
     return joined([listed.reply, urged.reply])
@@ -78,13 +77,17 @@ def _one_after_the_other(message: Message, both: urging.AskedAndUrged, alone: Al
 
 def _of_all_listed(message: Message, words: str, work: Work, *, in_one: bool) -> Message | None:
     """The reminder, in the words that say of which group or which step it is: his question's, unless he says who."""
-    order = urging.of_all(message.reader.marked(words, message.sender, message.at), is_behind_its_question=in_one)
+    order = urging.of_all(
+        message.reader.marked(words, message.sender, message.at), is_behind_its_question=in_one
+    )
     last = last_question.just_before(message, work) if order and not order.owed else None
     if order is None:
         return None
     if last is not None and (asked := last_question.asked_last(message, work)):
         words = last.question
-        owed = _owed(replace(message, text=words), asked) or _to_their_secretaries(message, asked, order, work)
+        owed = _owed(replace(message, text=words), asked) or _to_their_secretaries(
+            message, asked, order, work
+        )
     else:
         owed = {"what": order.owed} if order.owed and not message.sender.roles else {}
     terms = {} if WORDS in owed else {"until": order.until, "but": order.spared or None}
@@ -104,8 +107,10 @@ def _to_their_secretaries(message: Message, asked: Reading, order: urging.OfAll,
 
 
 def _owed(question: Message, asked: Reading) -> Slots:
-    """Nothing where the list was of one person, or none of our reminders is of it."""
+    """Nothing where none of our reminders is of it."""
     slots, by = asked.slots, question.sender
+    if "name" in slots and asked.intent is Intent.QUERY_MISSING and not by.roles:
+        return {"what": "make_up", "names": [slots["name"]]} if question.says(Cue.MADE_UP) else {}
     if "name" in slots or "item" in slots or asked.intent not in (Intent.QUERY_ITEMS, Intent.QUERY_MISSING):
         return {}
     if asked.intent is Intent.QUERY_ITEMS and (
@@ -118,7 +123,11 @@ def _owed(question: Message, asked: Reading) -> Slots:
         branch = slots.get("branch", by.branch)
         is_of_another = branch != by.branch and "branches" not in slots and owed.get("what") == "item"
         return owed if branch == ALL else {**owed, "branch": branch} if is_of_another else {}
-    if slots.get("event") == Event.GROUP_MEETING and "duty" not in slots and slots.get("what") in (None, "owed"):
+    if (
+        slots.get("event") == Event.GROUP_MEETING
+        and "duty" not in slots
+        and slots.get("what") in (None, "owed")
+    ):
         return {"what": "leaders"}
     within = {"within": slots["period"]} if slots.get("duty") == "make_up" and "period" in slots else {}
     return {"what": slots["duty"], **within} if slots.get("duty") in OF_MEMBERS else {}

@@ -4,11 +4,13 @@ Nothing is written by it but the note that a file has been sent.
 """
 
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 
 from bot.chat import Reply
 from bot.conversation import last_question, waiting
+from bot.conversation.handling import Unwanted
 from bot.conversation.hearing import MustWrite
 from bot.conversation.in_doubt import NOT_SURE
 from bot.conversation.joining import joined
@@ -22,6 +24,7 @@ from bot.language.intents import WRITES
 from bot.store.work import Work
 
 Alone = Callable[[str], Reply]
+Told = Callable[[], Reply]
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -31,13 +34,25 @@ class Answered:
     question: Question
     words: str
     answer: Tried
-    in_earnest: Callable[[], Reply]
+    in_earnest: Told
 
     @property
     def is_good(self) -> bool:
         """A guess will do where it says that it is one."""
         text = self.answer.reply.text.removeprefix(NOT_SURE).lstrip()
-        return _only_tells(self.answer) and answers.is_sure(text) and answers.is_of_its_subject(self.words, text)
+        return (
+            _only_tells(self.answer) and answers.is_sure(text) and answers.is_of_its_subject(self.words, text)
+        )
+
+    @property
+    def stands(self) -> bool:
+        """As a question of its own: by its answer, or by how it is put."""
+        return not self.question.leans and (self.is_good or self.question.is_plain)
+
+    def is_passed_over(self, whole: Reply) -> bool:
+        """Beyond doubt: not even its subject is spoken of."""
+        is_sure = self.stands and self.is_good and not replies.is_hedged(self.answer.reply.text)
+        return is_sure and not (answers.touches(self.words, whole.text) or _is_in(whole, self.answer.reply))
 
     def is_all_of(self, whole: Reply) -> bool:
         is_an_answer = self.is_good or not (self.answer.waits or replies.is_at_a_loss(self.answer.reply.text))
@@ -53,7 +68,8 @@ class Answered:
 
     def told(self) -> Reply:
         """Where the answer does not say what it is of, his words do."""
-        reply, asked = self.in_earnest() if self.is_good else self.answer.reply, f"您问的“{self.question.said}”，"
+        reply = self.in_earnest() if self.is_good else self.answer.reply
+        asked = f"您问的“{self.question.said}”，"
         if self.answer.is_refused or answers.only_refers(reply.text):
             return Reply(asked + reply.text.removeprefix("这个"))
         is_lost = not self.is_good and (self.answer.waits or not answers.is_of_some_use(reply.text))
@@ -61,20 +77,40 @@ class Answered:
 
 
 def answered(
-    message: Message, typed: str, usual: Callable[[], Reply], alone: Alone, work: Work, *, may_write: bool
+    message: Message, typed: str, usual: Told, alone: Alone, work: Work, *, may_write: bool
 ) -> Reply:
     """Raises MustWrite where there is something to try, which only the writer can undo."""
     parts = cutting.parts(typed)
     waits = waiting.current(message, work) if parts else None
-    if not parts or (waits is not None and not is_a_guess(waits)):
+    if not parts or (waits is not None and not (waits.shown or is_a_guess(waits))):
         return usual()
     if not may_write:
         raise MustWrite
+    if waits is None or not waits.shown:
+        return _each_answered(message, parts, typed, usual, alone, work) or usual()
+    with suppress(Unwanted), work.savepoint():
+        with work.savepoint(keep=False):
+            whole = tried(message, usual, work)
+            if waiting.current(message, work) != waits or how_it_went.is_a_card(whole.reply.text):
+                raise Unwanted
+        work.pending.drop(waits.address)  # his questions are not to the card, which goes on waiting
+        each = _each_answered(message, parts, typed, usual, alone, work)
+        if each is None or waiting.current(message, work) is not None:
+            raise Unwanted
+        work.pending.put(waits)
+        return each
+    return usual()
+
+
+def _each_answered(
+    message: Message, parts: Sequence[cutting.Part], typed: str, usual: Told, alone: Alone, work: Work
+) -> Reply | None:
+    """None where the usual answer will do."""
     whole = _on_trial(message, usual, work)
     if _is_a_deed(whole) and (whole.wrote or not cutting.tells_nothing(typed)):
-        return usual()
+        return None
     if whole.reply.document is not None and cutting.only_describe_a_paper(parts):
-        return usual()
+        return None
 
     def afresh(words: str) -> Reply:
         last_question.forget(message.address, work)
@@ -84,32 +120,30 @@ def answered(
     first, *others = in_full.questions(parts, marked)
     each = [_best(message, first, alone, work), *(_best(message, one, afresh, work) for one in others)]
     each[1] = _unless_it_goes_on(message, each[0], each[1], alone, work)
-    if __import__("os").environ.get("DBG"):
-        for one in each: print("      ?", one.words, one.question.leans, one.is_good, _is_in(whole.reply,one.answer.reply), repr(one.answer.reply.text[:60]))
-    instead = [] if _is_a_deed(whole) and any(_is_a_deed(one.answer) for one in each) else _instead(whole, usual, each)
-    return joined([one() for one in instead]) if instead else usual()
+    if _is_a_deed(whole) and any(_is_a_deed(one.answer) for one in each):
+        return None
+    instead = _instead(whole, usual, each)
+    return joined([one() for one in instead]) if instead else None
 
 
-def _instead(whole: Tried, usual: Callable[[], Reply], each: Sequence[Answered]) -> list[Callable[[], Reply]]:
+def _instead(whole: Tried, usual: Told, each: Sequence[Answered]) -> list[Told]:
     """Empty where the usual answer has lost none. What that may have right is kept."""
-    standing = [one for one in each if not one.question.leans and (one.is_good or one.question.is_plain)]
-    is_poor = not (_only_tells(whole) and answers.is_sure(whole.reply.text))
+    standing = [one for one in each if one.stands]
     only_to = [one for one in each if one.is_all_of(whole.reply)]
-    if len({*standing, *only_to}) < 2:
-        first = each[0]
-        is_sure = first in standing and first.is_good and not replies.is_hedged(first.answer.reply.text)
-        is_passed_over = is_sure and not answers.touches(first.words, whole.reply.text)
-        is_passed_over = is_passed_over and not _is_in(whole.reply, first.answer.reply)
-        return [one.told for one in _each_once([one for one in each if one.is_good])] if is_passed_over else []
-    lost = [one for one in standing if one.is_good and one.is_lost_in(whole.reply, surely=is_poor or bool(only_to))]
+    asked = [one for one in each if one in standing or one in only_to]
+    if len(asked) < 2:
+        return _each_once([one for one in each if one.is_good]) if each[0].is_passed_over(whole.reply) else []
+    surely = bool(only_to) or not (_only_tells(whole) and answers.is_sure(whole.reply.text))
+    lost = [one.told for one in standing if one.is_good and one.is_lost_in(whole.reply, surely=surely)]
     if not lost:
-        return [usual, *(one.told for one in standing if not one.is_good and one not in only_to)] if only_to else []
-    if is_poor or only_to or all(one in standing and one.is_good for one in each):
-        return [one.told for one in _each_once([one for one in each if one in standing or one in only_to])]
-    return [*(one.told for one in lost), usual]
+        left_open = [one.told for one in standing if not one.is_good and one not in only_to]
+        return [usual, *left_open] if only_to else []
+    return _each_once(asked) if surely or all(one.stands and one.is_good for one in each) else [*lost, usual]
 
 
-def _unless_it_goes_on(message: Message, first: Answered, second: Answered, alone: Alone, work: Work) -> Answered:
+def _unless_it_goes_on(
+    message: Message, first: Answered, second: Answered, alone: Alone, work: Work
+) -> Answered:
     """It leans no more where it gets the same answer in full as it would get as his next message."""
     if not (first.is_good and second.is_good and second.question.leans):
         return second
@@ -119,7 +153,7 @@ def _unless_it_goes_on(message: Message, first: Answered, second: Answered, alon
     return replace(second, question=second.question._replace(leans=False)) if is_sure else second
 
 
-def _on_trial(message: Message, answer: Callable[[], Reply], work: Work) -> Tried:
+def _on_trial(message: Message, answer: Told, work: Work) -> Tried:
     with work.savepoint(keep=False):
         return tried(message, answer, work)
 
@@ -153,11 +187,11 @@ def _says_no_more(one: Reply, other: Reply) -> bool:
     return _is_in(other, one) and answers.adds_nothing(one.text, other.text)
 
 
-def _each_once(each: Sequence[Answered]) -> list[Answered]:
+def _each_once(each: Sequence[Answered]) -> list[Told]:
     """Without those whose answer is in another's."""
     kept = list(each)
     for one in sorted(each, key=lambda one: len(one.answer.reply.text)):
         others = (other.answer.reply for other in kept if other is not one and other.is_good)
         if any(_says_no_more(one.answer.reply, other) for other in others):
             kept.remove(one)
-    return kept
+    return [one.told for one in kept]

@@ -46,9 +46,7 @@ from bot.conversation.to_its_handler import straight_to_it
 from bot.domain.people import Roster
 from bot.domain.refusal import NotOnRoster, Refusal
 from bot.language.cards.on_hold import only_wants_a_moment
-from bot.language.intents import (
-    Intent,
-)
+from bot.language.intents import Intent
 from bot.store.work import Work
 
 

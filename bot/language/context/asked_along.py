@@ -51,6 +51,7 @@ _IS_THE_TOPIC = phrase(
 _TELLS = phrase("[了过完假到齐好改开定记报批退]|参加|同意|取消|问题|发现|申请|提醒我|自学")
 _IN_SO_MANY_WORDS = {
     Intent.NOTIFY: phrase("^(?!.*(?:不用|[催醒知]过)).{0,7}(?:转告|通知|提醒|催|[跟和].{2,5}说一?声)"),
+    Intent.CHECK_IN: phrase("^(?!.*(?:期限|时间|日子).{0,4}到了)"),
     Intent.OBJECT_ITEM: phrase("异议|复核"),
     Intent.MUTE: phrase("提醒|推送|消息|通知|打扰|静音|[别不]用?再?[发催吵烦]"),
     Intent.LOG_ACTIVITY: phrase("^(?!.*志愿书)"),

@@ -8,8 +8,12 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 MAY_BE_ONE = phrase("问|[登录][记入]?[上过]?了?[没吗]|[他她]们|本人")
-_WHO_ASKS = phrase(f"^{NAME}(?:同志)?(?:刚才?|今天|又|打电话|来|在|让我|叫我)*问(?:一?下|我(?![的们])|起)?[，： ]?(?![题])")
-_WHO_LOGS = phrase(f"(?:(?<={EVENT})|(?<={EVENT}[，的])){NAME}(?:同志)?(?=(?:给|帮忙?)?[登录][记入]?[上过]?了?(?:没有?|吗)？?$)")
+_WHO_ASKS = phrase(
+    f"^{NAME}(?:同志)?(?:刚才?|今天|又|打电话|来|在|让我|叫我)*问(?:一?下|我(?![的们])|起)?[，： ]?(?![题])"
+)
+_WHO_LOGS = phrase(
+    f"(?:(?<={EVENT})|(?<={EVENT}[，的])){NAME}(?:同志)?(?=(?:给|帮忙?)?[登录][记入]?[上过]?了?(?:没有?|吗)？?$)"
+)
 _HIS_BRANCH = phrase(f"^(?P<who>{NAME})(?:同志)?[他她]们(?:那个)?(?:支部)?(?![俩两三几])")
 _HE = phrase("[他她]|自己|本人")
 _HIMSELF = phrase("^(?:请问)?本人")

@@ -104,7 +104,9 @@ def _if_it_goes_on(word: WordToOne, name: str, kind: _Kind, *, is_last: bool) ->
     is_sure = word.only_urges or _POINTS_AT_IT.search(told)
     has_its_own = any(A_MATTER.search(one) and one in told for one in word.story)
     goes_on = kind.go_on is not None and kind.go_on.search(told)
-    may_be = (is_last and not (has_its_own and "您" in told.partition("，")[0])) or (goes_on and not has_its_own)
+    may_be = (is_last and not (has_its_own and "您" in told.partition("，")[0])) or (
+        goes_on and not has_its_own
+    )
     return About(name, kind.reminder) if is_sure or (may_be and not _STANDS_ALONE.search(told)) else None
 
 

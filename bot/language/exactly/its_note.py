@@ -52,7 +52,7 @@ def in_place_of_a_scrap(said: Said, note: str, number: str) -> str:
     if len(numbered) < 2 or len(its) != 1:
         return ""
     (told,) = its
-    is_its_end = len(note) < A_FEW and told.endswith(note)
+    is_its_end = (len(note) < A_FEW or note[1:2] == "了") and told.endswith(note)
     return (
         told if (is_its_end or _ONLY_AN_ORDER.fullmatch(note)) and not _ONLY_AN_ORDER.fullmatch(told) else ""
     )

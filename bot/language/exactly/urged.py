@@ -113,7 +113,11 @@ def urged_at_last(said: Said, understanding: Understanding) -> Understanding | N
     if (owed := _TO_MAKE_IT_UP.fullmatch(said.text)) and len(understanding.readings) > 1:
         until = said.part(owed["by"]).glance(Tense.FUTURE) if owed["by"] else None
         names = [one.name for one in said.known()]
-        return Understanding((reading(Intent.NOTIFY, what="make_up", names=names, until=until),)) if names else None
+        return (
+            Understanding((reading(Intent.NOTIFY, what="make_up", names=names, until=until),))
+            if names
+            else None
+        )
     told = [one.intent for one in understanding.readings] == [Intent.LOG_TALK, Intent.NOTIFY]
     if told and _WHAT_WAS_SAID_TO_HIM.search(said.words):
         return replace(understanding, readings=understanding.readings[:1])

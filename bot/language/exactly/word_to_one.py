@@ -139,7 +139,9 @@ def _is_only_talk(tail: str) -> bool:
 
 
 def _tells_of_it(clause: str, *, is_needed: bool) -> bool:
-    is_with_him = "您" in clause and not _IS_A_SIGH.search(clause.rstrip("吧呀").removeprefix("那个"))  # 记录本在您柜子里
+    is_with_him = "您" in clause and not _IS_A_SIGH.search(
+        clause.rstrip("吧呀").removeprefix("那个")
+    )  # 记录本在您柜子里
     if A_MATTER.search(clause):
         return is_with_him or (
             not _IS_NOT_FOR_HIM.search(clause) and (is_needed or not _IS_CHAT.search(clause))

@@ -3,22 +3,25 @@
 from bot.language.context import how_it_went, replies
 from bot.language.context.subject.topics import TOPICS
 from bot.language.phrase import phrase
+from bot.language.text.same_question import A_MEETING
 
 ALIKE = 0.7
 """So many of the pairs of characters at its head are in an answer that tells the same."""
 
-_A_FIGURE, _A_BRANCH = phrase("[0-9.]+[分项个次人件月号%]"), phrase("第.{1,3}党支部")
+_A_FIGURE, _A_BRANCH = phrase(f"[0-9.]+[分项个次人件月号%]|{A_MEETING}"), phrase("第.{1,3}党支部")
 _A_WORD = phrase("[\\w.%]+")
 
 
 def holds(whole: str, answer: str) -> bool:
-    """In these words or in others. A heading counts only by its figures, and by its branch where both name one."""
+    """In these words or in others. A heading counts only by its figures and meetings, and by its branch where both name one."""
     if (problems := set(replies.numbers_in(answer))) and problems <= set(replies.numbers_in(whole)):
         return True
     first, *rest = replies.without_examples(answer).splitlines() or [""]
     head = rest[:1] if first.endswith("：") and rest else [first, *rest[:1]]
     facts = [*_A_FIGURE.findall(first + head[0]), *_A_BRANCH.findall(first) * bool(_A_BRANCH.search(whole))]
-    return all(one in whole for one in facts) and _is_mostly_in(replies.without_examples(whole), "\n".join(head))
+    return all(one in whole for one in facts) and _is_mostly_in(
+        replies.without_examples(whole), "\n".join(head)
+    )
 
 
 def adds_nothing(answer: str, other: str) -> bool:
@@ -67,7 +70,9 @@ _A_NUMBER, _ITS_BRANCH = phrase("[0-9]+"), phrase("([一二三四五六七八九
 def touches(question: str, answer: str) -> bool:
     """It speaks of all that the question names, and of its months, branches and problems."""
     named = [told for asked, told in _SUBJECTS if asked.search(question)]
-    figures = [one for one in _A_NUMBER.findall(question) if f"{one}月" in question or f"{one}号问题" in question]
+    figures = [
+        one for one in _A_NUMBER.findall(question) if f"{one}月" in question or f"{one}号问题" in question
+    ]
     has_them = all(one in _A_NUMBER.findall(answer) for one in figures) and all(
         f"第{one}党支部" in answer for one in _ITS_BRANCH.findall(question)
     )

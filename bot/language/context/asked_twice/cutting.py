@@ -40,7 +40,9 @@ _ONLY_TELLS = phrase(
     "不(?:知|晓得|清楚|是问|管|大信)|没问|无论|[分记叫说]不[清准]|[我咱]好|[让叫][我俺]|[说讲][他她]|(?<![发给])我就?看|不[用要](?![不.].*[吗不])|(?<![分个级])别(?!的)|问我"
     "|(?<![我还也])想(?!知道|问|了解|看|查|要)|[我咱]想[让找请]|(?<![需想也还再得是])要[看找]|[他她][说讲]|讲[没有]|[还就][谈说]什么|(?:没|耽误了|攒了|说了)几[个句条天]|说明不|不是[^，。]*[吗嘛]|^.{0,3}？$|请.{1,2}假嘛|告知各"
 )
-_A_PAPER_BY_NAME = phrase("台账|名册|报告|通报|总结|记录|明细|(?:考勤|学时|排名|汇总|签到|统计|得分|收缴|安排)表|问题清单|也[要来]")
+_A_PAPER_BY_NAME = phrase(
+    "台账|名册|报告|通报|总结|记录|明细|(?:考勤|学时|排名|汇总|签到|统计|得分|收缴|安排)表|问题清单|也[要来]"
+)
 _THAT_PAPER = phrase("那[张份个]|原始|他们")
 
 _TURN = "另外?(?:再?问一?下?)?|此外|顺[便带道手]|对了|再就是|再一个(?:就是)?|同时|并(?=告知|说明|查)|再有|完了(?=[你再我])|(?:还有)+(?:就是|一?[个件]事|$|(?![几多哪啥什谁没无]))|以及|然后"
@@ -56,7 +58,9 @@ _ONE_ENDS = phrase(
     "(?:[了过]没有?|吗|来着|多少(?:分|钱|人|学时|小时)?+|几(?:分|次|个支部|颗?星)|哪一?天|是谁|哪儿[转开交办]?+|啥时候(?!之?前)|怎么样|咋样|[啊呀呐])了?[啊呀呢呐嘛]?"
     "(?![有的了])(?=.{4})"
 )
-_TWO_PAPERS = phrase(f"(?P<before>.*?)(?P<one>[^把我要发给导出下份]{{2,}}{_PAPER})[和跟与及、](?P<other>.{{2,}}?{_PAPER})(?P<behind>.*)")
+_TWO_PAPERS = phrase(
+    f"(?P<before>.*?)(?P<one>[^把我要发给导出下份]{{2,}}{_PAPER})[和跟与及、](?P<other>.{{2,}}?{_PAPER})(?P<behind>.*)"
+)
 _A_BRANCH = "第?[一二三四五六七八九十]{1,3}党?支部"
 _OF_TWO_BRANCHES = phrase(
     f"(?P<before>把?)(?P<one>{_A_BRANCH})[和跟与及、](?P<other>{_A_BRANCH})(?P<behind>.*(?:台账|名册|记录).*(?:分别|各).*)"
@@ -77,7 +81,10 @@ def parts(typed: str) -> list[Part]:
         if not found and _ONLY_BUSY.fullmatch(words):
             leads += f"{words}，"
         elif asks(words) or (turns and _IS_NUMBERED.match(clause) and words):
-            found += [Part(one, leads, turns, turns or "？" in words or one != words) for one in _each_paper(words.rstrip("？"))]
+            found += [
+                Part(one, leads, turns, turns or "？" in words or one != words)
+                for one in _each_paper(words.rstrip("？"))
+            ]
             leads, turns = "", False
         elif words and not _IS_NO_QUESTION.search(words):
             leads += f"{words}，"
@@ -88,7 +95,9 @@ def parts(typed: str) -> list[Part]:
 def only_describe_a_paper(found: Sequence[Part]) -> bool:
     """各支部多少分、几颗星，出个表: unless the paper has a name of its own, or he turns from it."""
     papers = [one.words for one in found if wants_something(one.words)]
-    is_named = bool(papers) and all(_A_PAPER_BY_NAME.search(one) and not _THAT_PAPER.search(one) for one in papers)
+    is_named = bool(papers) and all(
+        _A_PAPER_BY_NAME.search(one) and not _THAT_PAPER.search(one) for one in papers
+    )
     return not is_named and not any(one.turns for one in found[1:])
 
 

@@ -35,10 +35,17 @@ _ONLY_ANOTHER = phrase(
     f"那么?(?=.)|{ANY_MARK.pattern}|[的呢也都再又并]|要$|来一?[张份]|一[并起块]儿?|那[周天次]|[查看发导报给瞅](?:一?[下眼份]|我)?|几次|多少"
 )
 _SUBJECTS = phrase(
-    "|".join([*(one.words.pattern for one in TOPICS), "书记|组长|委员|任期|换届|生日|通知|提醒|台账|名册|报告|通报|总结|小组|[^代]表|自学|没办|[逾超到]期|办法|笔记|分以[上下]|评议|功能|干点?啥"])
+    "|".join(
+        [
+            *(one.words.pattern for one in TOPICS),
+            "书记|组长|委员|任期|换届|生日|通知|提醒|台账|名册|报告|通报|总结|小组|[^代]表|自学|没办|[逾超到]期|办法|笔记|分以[上下]|评议|功能|干点?啥",
+        ]
+    )
 )
 _THEY = phrase("(?<![其吉])[他她](?:们(?:支部)?)?(?![俩家人])")
-_OF_OTHERS = phrase("[我咱俺]|全院|[各哪].?支部|哪[几些]|[哪谁]家|按?规定|要求|一般|标准|办法|怎么|咋|算不?算?|一年|每[年月季]|最[多少长]")
+_OF_OTHERS = phrase(
+    "[我咱俺]|全院|[各哪].?支部|哪[几些]|[哪谁]家|按?规定|要求|一般|标准|办法|怎么|咋|算不?算?|一年|每[年月季]|最[多少长]"
+)
 _HIS_OWN = phrase("(?<![帮给发诉替问])[我俺](?![们想问])|本人")
 _OF_MANY = phrase("谁|支部|组|大家|名单")
 _A_PAPER_OF_IT = phrase("(?:台账|明细|记录|名单|材料)(?![都有是在])")
@@ -49,7 +56,9 @@ _OF_A_PROBLEM = phrase("[0-9]+号.*(?:退回|验收|延期|到期)")
 _OF_ALL = phrase("全院|各个?支部")
 _A_CERTAIN_BRANCH = phrase("第?[0-9一二三四五六七八九十]{1,3}党?支部")
 _ONE_FIGURE_MORE = phrase("[得扣]?(?:几|多少)分.?|几颗?星|扣.?哪了?|(?:组长|书记)是..?")
-_POINTS_BACK = phrase("^(?:[这那](?![周月星礼]|个?(?:月|星期|礼拜|季度))|其中|里面|都|各(?!支)|分别|支部(?:会|扣)|是(?!不是)|还是|或者|就是|要不|不[^，]{1,3}的话)")
+_POINTS_BACK = phrase(
+    "^(?:[这那](?![周月星礼]|个?(?:月|星期|礼拜|季度))|其中|里面|都|各(?!支)|分别|支部(?:会|扣)|是(?!不是)|还是|或者|就是|要不|不[^，]{1,3}的话)"
+)
 
 
 def questions(parts: Sequence[Part], marked: Marked) -> list[Question]:
@@ -92,7 +101,9 @@ def _behind(part: Part, before: Said, whose: str, marked: Marked) -> Question:
     if _THEY.search(words):
         return Question(words, _with_its_talk(part, whose, marked), not (whose and _subject(said)))
     if part.turns or part.leads:
-        return Question(words, _with_its_talk(part, "", marked), not (part.turns or _subject(marked(part.leads + words))))
+        return Question(
+            words, _with_its_talk(part, "", marked), not (part.turns or _subject(marked(part.leads + words)))
+        )
     if _WHAT_IT_COSTS.fullmatch(words):
         return Question(words, [_subject(before) + words])
     if (_A_CERTAIN_BRANCH.match(words) and len(words) > A_FEW_WORDS) or _OF_A_PROBLEM.match(words):
@@ -102,14 +113,22 @@ def _behind(part: Part, before: Said, whose: str, marked: Marked) -> Question:
         return Question(words, [_all_it_names(before, said) + words], leans=not is_its_paper)
     if _A_PAPER_OF_IT.match(words):
         return Question(words, [_all_it_names(before, said) + words], leans=before.event() is not None)
-    if _topic(said) == _topic(before) and not (_whose(said) or ANY_MARK.search(said.text) or _OF_OTHERS.search(words)):
+    if _topic(said) == _topic(before) and not (
+        _whose(said) or ANY_MARK.search(said.text) or _OF_OTHERS.search(words)
+    ):
         return Question(words, [_whose(before) + words], leans=True)
     if _whose(said) or said.first(ITEM) or _OF_OTHERS.search(words):
         return Question(words, [words])
-    whose = _whose(before) * (not before.first(ITEM) and not _A_PROBLEM.search(before.words)) or "全院" * bool(_OF_ALL.search(before.words))
-    if not whose and _HIS_OWN.search(before.words) and not _OF_MANY.search(words):
-        whose = "我"
-    return Question(words, [whose + words])
+    return Question(words, [_of_the_same(before, words) + words])
+
+
+def _of_the_same(before: Said, words: str) -> str:
+    """Whose a question is that names nobody; a branch that only told which problem is meant does not hold on."""
+    if _whose(before) and not (before.first(ITEM) or _A_PROBLEM.search(before.words)):
+        return _whose(before)
+    if _OF_ALL.search(before.words):
+        return "全院"
+    return "我" if _HIS_OWN.search(before.words) and not _OF_MANY.search(words) else ""
 
 
 def _the_same_of_another(said: Said, before: Said) -> str:

@@ -15,6 +15,8 @@ from bot.language.text.normalise import clean
 
 
 class AskedAndUrged(NamedTuple):
+    """There is no `order` where he will remind them himself."""
+
     question: str
     order: str
 
@@ -27,7 +29,9 @@ class OfAll(NamedTuple):
     owed: str
 
 
-_THEM = "(?:他们|她们|[这那](?:些|[几两三]?[个位家])(?:支部|人|同志)?|[没未缺欠][^，。]{0,2}的人?)(?:的?书记)?"
+_THEM = (
+    "(?:他们|她们|[这那](?:些|[几两三]?[个位家])(?:支部|人|同志)?|[没未缺欠][^，。]{0,2}的人?)(?:的?书记)?"
+)
 _URGES = (
     f"催|提醒(?!我)|提个醒|督促|敲[打敲]|[戳@]一?下|[让叫请](?:{_THEM}|组长|其)|(?:通知|告诉|要求|招呼)(?:一?下)?{_THEM}"
     f"|[跟和给]{_THEM}都?(?:[说讲](?:一?[下声])|发个?消息|提个醒|敲|吆喝|打个?招呼)|(?<=的都)说一声"
@@ -40,7 +44,12 @@ _ONLY_LEADS_TO_IT = phrase(
     "^(?:(?:如果|要是|若|如)?还?有的?话?(?=[，就都帮请麻给催提叫让你])|查[到出完][来了]?(?:[以之]?后)?|完了|然后|顺[便手]|并且?|再|[，就])+"
 )
 _WANTS_A_LIST = phrase("谁|哪|有没有|[查看列]|名单|[吗没不得][？，。 ]*$|几[个家条位]|多少|情况|吧？")
-_IS_NO_ORDER = phrase("(?<![帮替代给])我(?:好|[来去再得要先]|自己|当面|私下|回头|挨个|一个个)+[^，。]{0,4}(?:催|提醒|督促|[跟和给]他们)|[催醒][过的]|^[^，。]*[不别甭]用?要?再?(?:催|提醒)[^，。]{0,2}$|要不要|[怎咋]么|：|另外(?![那几两])|对了|还有.{0,2}事|[吗？]$")
+_HE_WILL_HIMSELF = phrase(
+    "(?<![帮替代给])我(?:好|[来去再得要先]|自己|当面|私下|回头|挨个|一个个)+[^，。]{0,4}(?:催|提醒|督促|[跟和给]他们)"
+)
+_IS_NO_ORDER = phrase(
+    "[催醒][过的]|^[^，。]*[不别甭]用?要?再?(?:催|提醒)[^，。]{0,2}$|要不要|[怎咋]么|：|另外(?![那几两])|对了|还有.{0,2}事|[吗？]$"
+)
 
 
 def halves(typed: str) -> AskedAndUrged | None:
@@ -56,7 +65,8 @@ def halves(typed: str) -> AskedAndUrged | None:
     question, order = words[:begins].rstrip("，。； "), words[begins:]
     if not _WANTS_A_LIST.search(question) or MAY_URGE.search(question) or _IS_NO_ORDER.search(order):
         return None
-    return AskedAndUrged(question, _ONLY_LEADS_TO_IT.sub("", order))
+    is_his_own = _HE_WILL_HIMSELF.search(order) and len(MAY_URGE.findall(order)) == 1
+    return AskedAndUrged(question, "" if is_his_own else _ONLY_LEADS_TO_IT.sub("", order))
 
 
 _SOMEBODY = f"(?:(?:{NAME}|{BRANCH})(?:同志)?[、和跟]?)+"
@@ -64,7 +74,9 @@ _SPARED = phrase(
     f"除了?{_SOMEBODY}(?:[以之]?外)?"
     f"|{_SOMEBODY}(?:除外|[^，。]{{0,8}}?，?(?:就|先)*(?:不用|别|甭|不必)再?(?:催|提醒|管|发)[他她]?们?了?|[^，。]{{0,6}}(?:过[^，。]{{0,3}}了|当面说|自己说))"
 )
-_BY_A_DAY = phrase(f"(?:最[迟晚]|别拖过|不能?超过|务必|[在于])*(?:{DAY}|{PERIOD})+(?:{PART}|{TIME}|下班)*(?:[之以]?[前内])?")
+_BY_A_DAY = phrase(
+    f"(?:最[迟晚]|别拖过|不能?超过|务必|[在于])*(?:{DAY}|{PERIOD})+(?:{PART}|{TIME}|下班)*(?:[之以]?[前内])?"
+)
 _ONLY_URGES = phrase(
     f"{_URGES}|{_THEM}|{_LEADS}|其[他它余]的?(?:几[个位])?|[剩余]下的?|别[的人]|另外|有?没[^，。]的|一[下声次遍哈]|[帮代][忙为着]|辛苦|烦|谢谢|统一|逐一|就行|抓紧|尽快|赶紧"
     "|方便的话|[查看]一?下|发[个条送]|还|本人|感谢|一定|搞定|落实|赶快|直接|组长|书记|其|于|敲|必须|到位|整改|完成|组织|填报|[交补弄改做谈填写开去验办报上收登][完好齐足够掉起]?来?|[，。；！～~ 给让了吧呗哈啊呀下一钟儿]"
@@ -72,7 +84,7 @@ _ONLY_URGES = phrase(
 _NOT_YET, _PEOPLE = "(?:今年)?还?[没未]有?(?:完成|[做交写填搞报作]|登记|参加)?过?", "的(?:人|同志|党员)?"
 _THOSE_WHO = {
     "talk": phrase(f"{_NOT_YET}(?:谈心谈话|谈过?[心话]){_PEOPLE}"),
-    "make_up": phrase(f"(?:{_NOT_YET}|欠)补学{_PEOPLE}"),
+    "make_up": phrase(f"(?:{_NOT_YET}|欠)补[学课]{_PEOPLE}"),
     "volunteering": phrase(f"志愿(?:服务)?(?:次数|时长)?还?(?:不够|没做?够|[没不]达标){_PEOPLE}"),
     "pledge": phrase(f"{_NOT_YET}[承践评]诺(?:情况|书)?{_PEOPLE}"),
 }
