@@ -19,7 +19,7 @@ from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, tried
 from bot.language.context import how_it_went, replies
 from bot.language.context.asked_twice import answers, cutting, in_full
-from bot.language.context.asked_twice.in_full import Question
+from bot.language.context.asked_twice.in_full import WholeQuestion
 from bot.language.intents import WRITES
 from bot.store.work import Work
 
@@ -28,10 +28,10 @@ Told = Callable[[], Reply]
 
 
 @dataclass(frozen=True, slots=True, eq=False)
-class Answered:
+class WithAnswer:
     """The `words` of a question that have got the best `answer`, and that answer once more `in_earnest`."""
 
-    question: Question
+    question: WholeQuestion
     words: str
     answer: Tried
     in_earnest: Told
@@ -71,7 +71,7 @@ class Answered:
         reply = self.in_earnest() if self.is_good else self.answer.reply
         asked = f"您问的“{self.question.said}”，"
         if self.answer.is_refused or answers.only_refers(reply.text):
-            return Reply(asked + reply.text.removeprefix("这个"))
+            return Reply(asked + answers.behind_his_words(reply.text))
         is_lost = not self.is_good and (self.answer.waits or not answers.is_of_some_use(reply.text))
         return Reply(f"{asked}我没有把握，请单独再问一次。") if is_lost else reply
 
@@ -103,7 +103,7 @@ def answered(
 
 
 def _each_answered(
-    message: Message, parts: Sequence[cutting.Part], typed: str, usual: Told, alone: Alone, work: Work
+    message: Message, parts: Sequence[cutting.AskingPart], typed: str, usual: Told, alone: Alone, work: Work
 ) -> Reply | None:
     """None where the usual answer will do."""
     whole = _on_trial(message, usual, work)
@@ -126,7 +126,7 @@ def _each_answered(
     return joined([one() for one in instead]) if instead else None
 
 
-def _instead(whole: Tried, usual: Told, each: Sequence[Answered]) -> list[Told]:
+def _instead(whole: Tried, usual: Told, each: Sequence[WithAnswer]) -> list[Told]:
     """Empty where the usual answer has lost none. What that may have right is kept."""
     standing = [one for one in each if one.stands]
     only_to = [one for one in each if one.is_all_of(whole.reply)]
@@ -142,8 +142,8 @@ def _instead(whole: Tried, usual: Told, each: Sequence[Answered]) -> list[Told]:
 
 
 def _unless_it_goes_on(
-    message: Message, first: Answered, second: Answered, alone: Alone, work: Work
-) -> Answered:
+    message: Message, first: WithAnswer, second: WithAnswer, alone: Alone, work: Work
+) -> WithAnswer:
     """It leans no more where it gets the same answer in full as it would get as his next message."""
     if not (first.is_good and second.is_good and second.question.leans):
         return second
@@ -158,11 +158,11 @@ def _on_trial(message: Message, answer: Told, work: Work) -> Tried:
         return tried(message, answer, work)
 
 
-def _best(message: Message, question: Question, alone: Alone, work: Work) -> Answered:
+def _best(message: Message, question: WholeQuestion, alone: Alone, work: Work) -> WithAnswer:
     found = []
     for words in question.wordings:
         answer = partial(alone, words)
-        found.append(Answered(question, words, _on_trial(message, answer, work), answer))
+        found.append(WithAnswer(question, words, _on_trial(message, answer, work), answer))
         if found[-1].is_good:
             return found[-1]
     return found[0]
@@ -179,7 +179,7 @@ def _only_tells(one: Tried) -> bool:
 
 def _is_in(whole: Reply, part: Reply) -> bool:
     if part.document is not None:
-        return whole.document is not None and part.text.partition("，")[0] in whole.text
+        return whole.document is not None and answers.names_its_file(whole.text, part.text)
     return answers.holds(whole.text, part.text)
 
 
@@ -187,7 +187,7 @@ def _says_no_more(one: Reply, other: Reply) -> bool:
     return _is_in(other, one) and answers.adds_nothing(one.text, other.text)
 
 
-def _each_once(each: Sequence[Answered]) -> list[Told]:
+def _each_once(each: Sequence[WithAnswer]) -> list[Told]:
     """Without those whose answer is in another's."""
     kept = list(each)
     for one in sorted(each, key=lambda one: len(one.answer.reply.text)):

@@ -5,7 +5,7 @@ from dataclasses import replace
 from bot.conversation.card_of_a_step import number_on
 from bot.conversation.router import Message
 from bot.language.context.plainly import CLAUSE
-from bot.language.context.verdicts import gives_time, term_granted, until, without_what_is_too_long
+from bot.language.context.verdicts import gives_time, term_granted, until
 from bot.language.intents import SHOWN_FIRST, Intent, Reading, Understanding
 from bot.language.marking.items import as_items, numbered
 from bot.language.marking.problem_cues import ProblemCue
@@ -24,7 +24,7 @@ def may_have_lost_its_term(message: Message, deed: Reading) -> bool:
 
 def with_its_only_term(grant: Message, said: Said) -> Message:
     """Of a grant that is all of the message: its term may stand anywhere. It is shown first."""
-    term = term_granted(without_what_is_too_long(said)) if grant.alone and _has_no_term(grant.reading) else {}
+    term = term_granted(said) if grant.alone and _has_no_term(grant.reading) else {}
     return replace(grant, slots={**grant.slots, **term, SHOWN_FIRST: True}) if term else grant
 
 

@@ -71,7 +71,7 @@ def has_words_for_him(said: Said) -> bool:
     return _WORDS_FOR_HIM.fullmatch(said.words) is not None
 
 
-_ONLY_REMINDS = phrase("(?:那|就|都|请|麻烦你?|[帮替]我|你)*提醒(?:一?下|提醒)?他们(?:一?[下声]|吧|[。！])*")
+_ONLY_REMINDS = phrase("(?:[那就都请你]|麻烦|[帮替]我)*提醒(?:一?下|提醒)?他们(?:一?[下声]|吧|[。！])*")
 
 
 def only_reminds_them(words: str) -> bool:

@@ -320,11 +320,3 @@ def term_instead(said: Said) -> dict[str, object]:
     no = _NOT_THAT_LONG.search(said.text)
     rest = said.part(_AT_MOST.sub("最多到", said.text[no.end() :]) if no else "")
     return term_granted(rest) if _GIVES_LESS.fullmatch(rest.text) else {}
-
-
-_TOO_LONG = phrase(f"[^，。；]*(?:{DAY}|{LENGTH})也?太[晚长久迟]了?[，。；]")
-
-
-def without_what_is_too_long(said: Said) -> Said:
-    """延到1月8日太晚，最多给到30日"""
-    return said.part(_TOO_LONG.sub("", said.text))

@@ -9,6 +9,7 @@ ALIKE = 0.7
 """So many of the pairs of characters at its head are in an answer that tells the same."""
 
 _A_FIGURE, _A_BRANCH = phrase(f"[0-9.]+[分项个次人件月号%]|{A_MEETING}"), phrase("第.{1,3}党支部")
+_A_MEETING = phrase(A_MEETING)
 _A_WORD = phrase("[\\w.%]+")
 
 
@@ -17,11 +18,22 @@ def holds(whole: str, answer: str) -> bool:
     if (problems := set(replies.numbers_in(answer))) and problems <= set(replies.numbers_in(whole)):
         return True
     first, *rest = replies.without_examples(answer).splitlines() or [""]
+    if len(meetings := set(_A_MEETING.findall(first))) == 1 and not rest:
+        whole = "\n".join(line for line in whole.splitlines() if meetings <= set(_A_MEETING.findall(line)))
     head = rest[:1] if first.endswith("：") and rest else [first, *rest[:1]]
     facts = [*_A_FIGURE.findall(first + head[0]), *_A_BRANCH.findall(first) * bool(_A_BRANCH.search(whole))]
     return all(one in whole for one in facts) and _is_mostly_in(
         replies.without_examples(whole), "\n".join(head)
     )
+
+
+def names_its_file(whole: str, answer: str) -> bool:
+    return answer.partition("，")[0] in whole
+
+
+def behind_his_words(answer: str) -> str:
+    """您问的“…”，我不知道"""
+    return answer.removeprefix("这个")
 
 
 def adds_nothing(answer: str, other: str) -> bool:

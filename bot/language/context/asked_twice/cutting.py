@@ -12,7 +12,7 @@ LONGEST_TALK = 14
 """Within a longer story, most of what sounds like a question is none."""
 
 
-class Part(NamedTuple):
+class AskingPart(NamedTuple):
     """Its `words`, the talk that `leads` up to them, and whether a word like 另外 `turns` to something else.
 
     `is_plain`: a question beyond doubt, by such a word or by its question mark.
@@ -55,7 +55,7 @@ _A_TURN_WITHIN = phrase(
     "(?<=..)(?=头一个|另外|顺[便带]|对了|再就是|再一个|然后|还有(?![几多哪啥什谁没无])|第二个|二是|完了[你再我]|再(?:给我|帮我|[查看问]))"
 )
 _ONE_ENDS = phrase(
-    "(?:[了过]没有?|吗|来着|多少(?:分|钱|人|学时|小时)?+|几(?:分|次|个支部|颗?星)|哪一?天|是谁|哪儿[转开交办]?+|啥时候(?!之?前)|怎么样|咋样|[啊呀呐])了?[啊呀呢呐嘛]?"
+    "(?:[了过]没有?|吗|来着|多少(?:分|钱|人|学时|小时|(?![分钱人学小]))|几(?:分|次|个支部|颗?星)|哪一?天|是谁|哪儿(?:[转开交办]|(?![转开交办]))|啥时候(?!之?前)|怎么样|咋样|[啊呀呐])了?[啊呀呢呐嘛]?"
     "(?![有的了])(?=.{4})"
 )
 _TWO_PAPERS = phrase(
@@ -68,11 +68,11 @@ _OF_TWO_BRANCHES = phrase(
 _EACH = phrase("各(?![个支])|^都|分别")
 
 
-def parts(typed: str) -> list[Part]:
+def parts(typed: str) -> list[AskingPart]:
     """Empty unless there are several."""
     if not SHORTEST <= len(typed) <= LONGEST or mood.forwarded(typed):
         return []
-    found, leads, turns = list[Part](), "", False
+    found, leads, turns = list[AskingPart](), "", False
     for clause in (one for between in _PAUSE.split(clean(typed)) for one in _dictated(between)):
         opens = _OPENS.match(clause)
         words = clause[opens.end() if opens else 0 :]
@@ -82,7 +82,7 @@ def parts(typed: str) -> list[Part]:
             leads += f"{words}，"
         elif asks(words) or (turns and _IS_NUMBERED.match(clause) and words):
             found += [
-                Part(one, leads, turns, turns or "？" in words or one != words)
+                AskingPart(one, leads, turns, turns or "？" in words or one != words)
                 for one in _each_paper(words.rstrip("？"))
             ]
             leads, turns = "", False
@@ -92,7 +92,7 @@ def parts(typed: str) -> list[Part]:
     return found if 1 < len(found) <= MOST and not is_a_story else []
 
 
-def only_describe_a_paper(found: Sequence[Part]) -> bool:
+def only_describe_a_paper(found: Sequence[AskingPart]) -> bool:
     """各支部多少分、几颗星，出个表: unless the paper has a name of its own, or he turns from it."""
     papers = [one.words for one in found if wants_something(one.words)]
     is_named = bool(papers) and all(

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from bot.language.context.asked_twice.cutting import Part, wants_something
+from bot.language.context.asked_twice.cutting import AskingPart, wants_something
 from bot.language.context.subject.topics import TOPICS
 from bot.language.marking import mood
 from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, ITEM, NAME, PERIOD
@@ -16,7 +16,7 @@ A_FEW_WORDS = 10
 Marked = Callable[[str], Said]
 
 
-class Question(NamedTuple):
+class WholeQuestion(NamedTuple):
     """As it was `said`, and its `wordings` in full, the likeliest first. It `leans` where it names no subject.
 
     `is_apart`: it is of something else than the other. `is_plain`: he has to be told where there is no answer to it.
@@ -61,15 +61,15 @@ _POINTS_BACK = phrase(
 )
 
 
-def questions(parts: Sequence[Part], marked: Marked) -> list[Question]:
-    found, whose = list[Question](), ""
+def questions(parts: Sequence[AskingPart], marked: Marked) -> list[WholeQuestion]:
+    found, whose = list[WholeQuestion](), ""
     for one in parts:
         whose = _whose(marked(one.leads)) or whose
         if found:
             question = _behind(one, marked(found[-1].wordings[0]), whose, marked)
         else:
             has_a_subject = _subject(marked(one.leads + one.words)) or parts[1].turns or one.is_plain
-            question = Question(one.words, _with_its_talk(one, whose, marked), leans=not has_a_subject)
+            question = WholeQuestion(one.words, _with_its_talk(one, whose, marked), leans=not has_a_subject)
         is_plain = one.is_plain or (not found and parts[1].turns)
         found.append(question._replace(is_plain=is_plain and bool(_subject(marked(one.words)))))
         whose = _whose(marked(one.words)) or whose
@@ -84,7 +84,7 @@ def _topic(said: Said) -> str:
     return named or _subject(said)
 
 
-def _with_its_talk(part: Part, whose: str, marked: Marked) -> list[str]:
+def _with_its_talk(part: AskingPart, whose: str, marked: Marked) -> list[str]:
     """Talk comes first where the question is nothing without it."""
     whole = part.leads + part.words
     if whose and _THEY.search(part.words):
@@ -93,33 +93,33 @@ def _with_its_talk(part: Part, whose: str, marked: Marked) -> list[str]:
     return [whole] if needs_it or not part.leads else [part.words, whole]
 
 
-def _behind(part: Part, before: Said, whose: str, marked: Marked) -> Question:
+def _behind(part: AskingPart, before: Said, whose: str, marked: Marked) -> WholeQuestion:
     """`whose`: the branch or the colleague that was named last."""
     said, words = marked(part.words), part.words
     if not part.leads and (again := _the_same_of_another(said, before)):
-        return Question(words, [again])
+        return WholeQuestion(words, [again])
     if _THEY.search(words):
-        return Question(words, _with_its_talk(part, whose, marked), not (whose and _subject(said)))
+        return WholeQuestion(words, _with_its_talk(part, whose, marked), not (whose and _subject(said)))
     if part.turns or part.leads:
-        return Question(
+        return WholeQuestion(
             words, _with_its_talk(part, "", marked), not (part.turns or _subject(marked(part.leads + words)))
         )
     if _WHAT_IT_COSTS.fullmatch(words):
-        return Question(words, [_subject(before) + words])
+        return WholeQuestion(words, [_subject(before) + words])
     if (_A_CERTAIN_BRANCH.match(words) and len(words) > A_FEW_WORDS) or _OF_A_PROBLEM.match(words):
-        return Question(words, [words])
+        return WholeQuestion(words, [words])
     if not _subject(said) or _POINTS_BACK.match(words) or _ONE_FIGURE_MORE.fullmatch(words):
         is_its_paper = _A_PAPER_OF_IT.match(words) is not None and not before.event()
-        return Question(words, [_all_it_names(before, said) + words], leans=not is_its_paper)
+        return WholeQuestion(words, [_all_it_names(before, said) + words], leans=not is_its_paper)
     if _A_PAPER_OF_IT.match(words):
-        return Question(words, [_all_it_names(before, said) + words], leans=before.event() is not None)
+        return WholeQuestion(words, [_all_it_names(before, said) + words], leans=before.event() is not None)
     if _topic(said) == _topic(before) and not (
         _whose(said) or ANY_MARK.search(said.text) or _OF_OTHERS.search(words)
     ):
-        return Question(words, [_whose(before) + words], leans=True)
+        return WholeQuestion(words, [_whose(before) + words], leans=True)
     if _whose(said) or said.first(ITEM) or _OF_OTHERS.search(words):
-        return Question(words, [words])
-    return Question(words, [_of_the_same(before, words) + words])
+        return WholeQuestion(words, [words])
+    return WholeQuestion(words, [_of_the_same(before, words) + words])
 
 
 def _of_the_same(before: Said, words: str) -> str:
