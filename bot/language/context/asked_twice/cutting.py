@@ -41,7 +41,7 @@ _ONLY_TELLS = phrase(
     "|(?<![我还也])想(?!知道|问|了解|看|查|要)|[我咱]想[让找请]|(?<![需想也还再得是])要[看找]|[他她][说讲]|讲[没有]|[还就][谈说]什么|(?:没|耽误了|攒了|说了)几[个句条天]|说明不|不是[^，。]*[吗嘛]|^.{0,3}？$|请.{1,2}假嘛|告知各"
 )
 _A_PAPER_BY_NAME = phrase(
-    "台账|名册|报告|通报|总结|记录|明细|(?:考勤|学时|排名|汇总|签到|统计|得分|收缴|安排)表|问题清单|也[要来]"
+    "台账|名册|报告|通报|总结|记录|明细|(?:考勤|学时|排名|汇总|签到|统计|得分|收缴|安排)表|清单|也[要来]"
 )
 _THAT_PAPER = phrase("那[张份个]|原始|他们")
 
@@ -93,12 +93,12 @@ def parts(typed: str) -> list[AskingPart]:
 
 
 def only_describe_a_paper(found: Sequence[AskingPart]) -> bool:
-    """各支部多少分、几颗星，出个表: unless the paper has a name of its own, or he turns from it."""
+    """各支部多少分、几颗星，出个表: unless the paper has a name of its own."""
     papers = [one.words for one in found if wants_something(one.words)]
     is_named = bool(papers) and all(
         _A_PAPER_BY_NAME.search(one) and not _THAT_PAPER.search(one) for one in papers
     )
-    return not is_named and not any(one.turns for one in found[1:])
+    return not is_named
 
 
 def tells_nothing(typed: str) -> bool:
