@@ -33,9 +33,6 @@ def _asks_why_of_a_request(message: Message, work: Work) -> bool:
     return message.says(Cue.WHY_AWAY) and pushes.demand(unanswered(message, work)) is pushes.Demand.VERDICT
 
 
-_WITH_A_REMINDER = ("talk", "volunteering", "pledge")
-
-
 def by_name(message: Message, alone: Understanding, work: Work) -> tuple[Message, Understanding] | None:
     """The message as if it had named them; None where nobody fits, or their names would make no difference to it."""
     if (
@@ -60,8 +57,6 @@ def by_name(message: Message, alone: Understanding, work: Work) -> tuple[Message
         return None  # 你告诉他们一声, of a meeting: those who are due at it
     if message.sender.roles and [one.slots.get("what") for one in alone.readings] == ["members"]:
         return None  # 他们有多少党员 is of a branch
-    if _only_urges_those_who_owe(message, work):
-        return None
     text = pronouns.spelled_out(said, word, names)
     found = message.reader.closely(text, message.sender, message.at)
     carried = str([one.slots.get(slot) for one in found.readings for slot in _WHO])
@@ -80,12 +75,6 @@ def by_name(message: Message, alone: Understanding, work: Work) -> tuple[Message
     return replace(message, text=text, intent=first.intent, slots=first.slots), replace(
         found, readings=readings
     )
-
-
-def _only_urges_those_who_owe(message: Message, work: Work) -> bool:
-    """提醒一下他们: one of our reminders says what they owe."""
-    asked = last_question.asked_last(message, work) if pronouns.only_reminds_them(message.text) else None
-    return asked is not None and asked.slots.get("duty") in _WITH_A_REMINDER and not message.sender.roles
 
 
 def _is_his_own(message: Message, alone: Understanding, work: Work) -> bool:

@@ -69,10 +69,3 @@ _WORDS_FOR_HIM = phrase(
 def has_words_for_him(said: Said) -> bool:
     """告诉她我下午送过去: these are passed on, and not what was said before."""
     return _WORDS_FOR_HIM.fullmatch(said.words) is not None
-
-
-_ONLY_REMINDS = phrase("(?:[那就都请你]|麻烦|[帮替]我)*提醒(?:一?下|提醒)?他们(?:一?[下声]|吧|[。！])*")
-
-
-def only_reminds_them(words: str) -> bool:
-    return _ONLY_REMINDS.fullmatch(words) is not None

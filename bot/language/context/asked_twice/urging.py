@@ -96,7 +96,9 @@ _WHY = phrase("(?:^|(?<=[，。 ]))[^，。]{0,4}(?:问我|等着|要汇总|年�
 A_FEW_MORE = 6
 _NAMES_SOMETHING = phrase(f"{NAME}|{BRANCH}|{EVENT}|{ITEM}|{TIME}")
 _URGES_LATER = phrase(f"(?:{DAY}|{PERIOD}|{PART}|回头|过.天|等等)[再你帮我]*(?:催|提醒|督促)")
-_A_MATTER = phrase("[不别第前后带]|[0-9]|材料|总结|照片|报告|心得|笔记|党费|学习|会|来|到|找")
+_A_MATTER = phrase(
+    "[不别第前后带]|[0-9]|说明|情况|进[展度]|原因|材料|总结|照片|报告|心得|笔记|党费|学习|会|来|到|找"
+)
 
 
 def of_all(said: Said, *, is_behind_its_question: bool) -> OfAll | None:
