@@ -92,8 +92,8 @@ def _notify(message: Message, work: Work) -> Reply | Proposal | Question:
     until = day_of(message, "until")
     found = [nudges.sooner(one, message.sender, until) if until else one for one in found]
     note = message.slots.get("note")
-    found = [Nudge(one.person, announcements.with_note(one.text, note or "")) for one in found]
     if message.confirmed:
+        found = [nudges.with_note(one, message.sender, note) if note else one for one in found]
         many = nudges.send(work, message.house, found, matter, message.at)
         return Reply(_told(message, many), done="已提醒")
     names = wording.listed(one.person.name for one in found[:MOST_NAMES])
@@ -106,13 +106,16 @@ def _notify(message: Message, work: Work) -> Reply | Proposal | Question:
         *([("附言", note)] if note else []),
     )
     slots = {**message.slots, "what": what, "names": [one.person.name for one in found]}
-    is_shown = what in ("leaders", "extension", "objection") or (what == "branches" and len(found) == 1)
+    words = [_as_they_get_it(what, found), *(put_off.remarks(message, note) if note else ())]
+    return Proposal(f"提醒{_whom(message, what)}", facts, slots, "\n".join(words), correctable=False)
+
+
+def _as_they_get_it(what: str, found: Sequence[Nudge]) -> str:
+    """Of many that differ, the first."""
     are_alike = what != "leaders" and len({one.text for one in found}) == 1
-    each = _words(found[:1] if are_alike else found) if is_shown else ()
-    words = "\n".join(f"{name}：{text}。" for name, text in each)
-    if not is_shown and (what in ("review", "application") or its_season(message)):
-        words = f"每人收到的，如：{_words(found[:1])[0][1]}。"
-    return Proposal(f"提醒{_whom(message, what)}", facts, slots, words, correctable=False)
+    if are_alike or what in ("leaders", "extension", "objection"):
+        return "\n".join(f"{name}：{text}。" for name, text in _words(found[:1] if are_alike else found))
+    return f"每人收到的，如：{_words(found[:1])[0][1]}。"
 
 
 def _matter(message: Message, what: str, first: Nudge) -> str:

@@ -19,8 +19,6 @@ from bot.store.work import Work
 
 routes = Router()
 
-UNSAID = "09:00"
-
 
 @routes.on(
     Intent.NOTIFY,
@@ -47,7 +45,9 @@ def remind_me(message: Message, work: Work) -> Reply | Proposal | Question:
     if day is None and "time" not in message.slots:
         return Question("请问哪一天、几点提醒您？会议和学习的前一个工作日下午，我本来就会通知。")
     moment = datetime.combine(
-        day or message.today, time.fromisoformat(message.slots.get("time", UNSAID)), message.at.tzinfo
+        day or message.today,
+        time.fromisoformat(message.slots.get("time", own_reminders.UNSAID)),
+        message.at.tzinfo,
     )
     if moment <= message.at and moment.date() == message.today and message.says(Cue.AGAIN_AND_AGAIN):
         moment += timedelta(days=7 if day is not None and message.says(DeedCue.EVERY_WEEK) else 1)

@@ -227,6 +227,11 @@ def sooner(nudge: Nudge, by: Person, until: date) -> Nudge:
     return Nudge(nudge.person, f"{nudge.text}\n{wording.comrade(by)}希望您{wording.day(until)}前就办完。")
 
 
+def with_note(nudge: Nudge, by: Person, note: str) -> Nudge:
+    """With his name: 给我打电话 says nothing without it."""
+    return Nudge(nudge.person, f"{nudge.text}\n{wording.comrade(by)}附言：{note}。")
+
+
 def with_problems(
     work: Work, house: House, by: Person, branch: str, today: date, *, overdue: bool = False
 ) -> list[Nudge]:

@@ -13,6 +13,7 @@ from bot.store.promises import Promise
 from bot.store.work import Work
 
 MOST, FARTHEST = 20, timedelta(days=366)
+UNSAID = "09:00"
 STILL_OF_USE = timedelta(days=1)
 HEAD = "【您定的提醒】"
 AN_HOUR = timedelta(hours=1)

@@ -90,7 +90,9 @@ def _of_all_listed(message: Message, words: str, work: Work, *, in_one: bool) ->
         )
     else:
         owed = {"what": order.owed} if order.owed and not message.sender.roles else {}
-    terms = {} if WORDS in owed else {"until": order.until, "but": order.spared or None}
+    terms = {} if WORDS in owed else {"until": order.until, "but": order.spared or None, "note": order.note}
+    if order.note and WORDS in owed:
+        owed = {**owed, WORDS: f"{owed[WORDS]}，{order.note}"}
     reminder = Understanding((reading(Intent.NOTIFY, **owed, **terms),))
     return message.about(PartSaid(words, reminder)) if owed else None
 

@@ -5,11 +5,11 @@ from collections.abc import Sequence
 from bot.conversation.router import Message
 from bot.conversation.who_owes import WHO_OWES
 from bot.domain.people import COMMITTEE_OFFICES, Office, Person
-from bot.language.context.readdressing import narrowed_to, one_more_sentence
+from bot.language.context.readdressing import another_note, narrowed_to, one_more_sentence
 from bot.language.exactly.addressing import TO
 from bot.language.exactly.signing import MAY_SIGN, is_for_the_one_named, signed_in
 from bot.language.intents import Intent, Reading, Slots
-from bot.language.marking.said import Said
+from bot.language.marking.said import Said, reading
 from bot.language.slots.nudging import ONLY, WORDS
 
 _OFFICES = {"committee": COMMITTEE_OFFICES, "leaders": {Office.GROUP_LEADER}}
@@ -28,6 +28,8 @@ def changed(message: Message, said: Said, cards: Sequence[Reading]) -> tuple[Rea
     if more := one_more_sentence(said.words):
         note = "，".join(filter(None, [cards[0].slots.get("note"), more]))
         return tuple(Reading(one.intent, {**one.slots, "note": note}) for one in cards)
+    if (other := another_note(said.words)) is not None:
+        return tuple(reading(one.intent, **{**one.slots, "note": other}) for one in cards)
     only, off = narrowed_to(said) or ([], [])
 
     def stays(name: str) -> bool:

@@ -14,6 +14,7 @@ from bot.conversation import (
     asked_and_urged,
     binding,
     every_question,
+    his_reminders,
     in_a_group,
     in_pieces,
     just_shown,
@@ -25,6 +26,7 @@ from bot.conversation import (
     pages,
     row_apart,
     same_subject,
+    those_who_owe,
     thread_kept,
     unanswered,
     waiting,
@@ -96,7 +98,9 @@ class Dialogue:
             return usual()
         typed, alone = heard.incoming.text, partial(self._one_part, heard, work)
         usual = partial(every_question.answered, message, typed, usual, alone, work, may_write=may_write)
-        return asked_and_urged.answered(message, typed, usual, alone, work, may_write=may_write)
+        usual = partial(asked_and_urged.answered, message, typed, usual, alone, work, may_write=may_write)
+        usual = partial(those_who_owe.answered, message, typed, usual, work, may_write=may_write)
+        return his_reminders.answered(message, typed, usual, work, may_write=may_write)
 
     def _one_part(self, whole: Heard, work: Work, words: str) -> Reply:
         """Some of its words, with all the looks that a message gets."""

@@ -66,7 +66,9 @@ def _remarks(proposed: Sequence[Proposal]) -> list[str]:
     """Where a notice is followed by something else, its words say whose they are."""
     differ = any(one.note != proposed[-1].note and one.note.startswith("内容：") for one in proposed)
     notes = (
-        f"{one.title}的{one.note}" if differ and one.note.startswith("内容：") else one.note
+        f"{one.title.removesuffix('的')}的{one.note}"
+        if differ and one.note.startswith("内容：")
+        else one.note
         for one in proposed
     )
     return list(filter(None, dict.fromkeys(notes)))

@@ -224,3 +224,7 @@ def shows(shown: str, value: str) -> bool:
 
 def finds_nobody_to_remind(shown: str) -> bool:
     return shown.startswith("没有该") and shown.endswith("不用提醒。")
+
+
+def only_returns_thanks(shown: str) -> bool:
+    return shown.startswith(("不客气", "好的。"))

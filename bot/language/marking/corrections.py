@@ -1,6 +1,7 @@
 """昨天，不对，前天; 给2分，等下，给1.5: what is taken back in the same breath gives way to what is said instead [talk 17]."""
 
 import re
+from dataclasses import replace
 
 from bot.language.marking.marks import (
     ANY_MARK,
@@ -42,6 +43,8 @@ _DAYS = (MarkKind.DAY, MarkKind.PERIOD)
 NEAR, WITHIN_REACH = 4, 12
 """So many characters back what is taken back stands, and so many where nothing but the new value follows."""
 MOST = 3
+NEARBY = 3
+"""So many hours."""
 _OF_A_RECORD = phrase("刚才|那条|登的|[登记写报]成|更正|改一下")
 """There the old value tells which record is to be put right."""
 
@@ -54,7 +57,9 @@ def as_corrected(text: str, marks: Marks) -> str:
     """The marked text as it would have been said without the slip."""
     text = _NOT_BUT.sub(r"\1，是", text)
     for _ in range(MOST):
-        mended = _not_asked(text) or _named_again(text, marks) or _both_again(text) or _said_again(text)
+        mended = (
+            _not_asked(text) or _named_again(text, marks) or _both_again(text) or _said_again(text, marks)
+        )
         mended = mended or _at_once(text) or _at_the_end(text)
         if not mended:
             break
@@ -86,7 +91,8 @@ def _named_again(text: str, marks: Marks) -> str:
     before, wrong = text[: found.start()], marks.plain(found["old"])
     old = next((mark for mark in ANY_MARK.findall(before) if marks.plain(mark).endswith(wrong)), None)
     rest = text[found.end() :]
-    return before.replace(old, found["new"]) + ("" if before.endswith(rest) else rest) if old else ""
+    new = old and _in_its_half(old, found["new"], marks)
+    return before.replace(old, new) + ("" if before.endswith(rest) else rest) if old and new else ""
 
 
 _BOTH = phrase(f"{DAY}的?{EVENT}(?:{_PAUSE}|{_OH})+(?:{_NO})(?:{_PAUSE}|{_OH})*是?(?={DAY}的?{EVENT})")
@@ -105,7 +111,7 @@ _NOT_OF_IT = phrase("没有?[这那]")
 """是八支部的，我说错了，三支部没这个问题: the one that is named last was the slip."""
 
 
-def _said_again(text: str) -> str:
+def _said_again(text: str, marks: Marks) -> str:
     """The nearest of its kind gives way, if the same words lead to both."""
     for found in _REPAIR.finditer(text):
         before = text[: found.start()]
@@ -117,17 +123,32 @@ def _said_again(text: str) -> str:
             continue
         if before.endswith("不是", 0, old.start()) and _AND_SO_IT_IS.match(text, old.end()):
             continue
-        between = before[old.end() :]
+        between, new = before[old.end() :], _in_its_half(old[0], found["new"], marks)
         if found["tail"] is not None and len(between) <= WITHIN_REACH and not _OF_A_RECORD.search(text):
             rest = (
                 _ONCE_MORE.sub("", text[found.end() :])
                 if kind_of(found["new"]) in _DAYS
                 else text[found.end() :]
             )
-            return f"{before[: old.start()]}{found['new']}{between}{rest}"
+            return f"{before[: old.start()]}{new}{between}{rest}"
         if re.fullmatch(f"{_WORD}{{0,{NEAR}}}", between):
-            return before[: old.start()] + text[found.start("new") :]
+            return before[: old.start()] + new + text[found.end("new") :]
     return ""
+
+
+_A_PART_OF_THE_DAY = phrase("^[^0-9点]*[早晨午晚]上?")
+
+
+def _in_its_half(old: str, new: str, marks: Marks) -> str:
+    """晚上7点，不对，8点: that is in the evening too."""
+    part = _A_PART_OF_THE_DAY.match(marks.plain(old)) if kind_of(old) is MarkKind.TIME else None
+    if part is None or kind_of(new) is not MarkKind.TIME or _A_PART_OF_THE_DAY.match(marks.plain(new)):
+        return new
+    was, now = marks.value(old), marks.value(new)
+    hour = int(now.at[:2]) % 12 + 12 * (was.at >= "12")
+    if abs(hour - int(was.at[:2])) > NEARBY or hour == int(now.at[:2]) or not marks.plain(new).count("点"):
+        return new
+    return marks.put(MarkKind.TIME, replace(now, at=f"{hour:02}{now.at[2:]}"), part[0] + marks.plain(new))
 
 
 _I_MEAN = (

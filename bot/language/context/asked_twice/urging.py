@@ -5,9 +5,10 @@ from datetime import date
 from typing import NamedTuple
 
 from bot.language.context.asked_twice import cutting
+from bot.language.context.chased.order import chase_in
+from bot.language.context.chased.wish import BY_A_DAY, last_day
 from bot.language.marking import mood
 from bot.language.marking.branches import ALL, OWN
-from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -22,11 +23,12 @@ class AskedAndUrged(NamedTuple):
 
 
 class OfAll(NamedTuple):
-    """By when, and the people or branches that are `spared`; what is `owed`, where he says it himself."""
+    """By when, and the people or branches that are `spared`; what is `owed`, where he says it himself; what else he wants."""
 
     until: date | None
     spared: list[str]
     owed: str
+    note: str = ""
 
 
 _THEM = (
@@ -76,9 +78,6 @@ _SPARED = phrase(
     f"除了?{_SOMEBODY}(?:[以之]?外)?"
     f"|{_SOMEBODY}(?:除外|[^，。]{{0,8}}?，?(?:就|先)*(?:不用|别|甭|不必)再?(?:催|提醒|管|发)[他她]?们?了?|[^，。]{{0,6}}(?:过[^，。]{{0,3}}了|当面说|自己说))"
 )
-_BY_A_DAY = phrase(
-    f"(?:最[迟晚]|别拖过|不能?超过|务必|[在于])*(?:{DAY}|{PERIOD})+(?:{PART}|{TIME}|下班)*(?:[之以]?[前内])?"
-)
 _ONLY_URGES = phrase(
     f"{_URGES}|{_THEM}|{_LEADS}|其[他它余]的?(?:几[个位])?|[剩余]下的?|别[的人]|另外|有?没[^，。]的|一[下声次遍哈]|[帮代][忙为着]|辛苦|烦|谢谢|统一|逐一|就行|抓紧|尽快|赶紧"
     "|方便的话|[查看]一?下|发[个条送]|还|本人|感谢|一定|搞定|落实|赶快|直接|组长|书记|其|于|敲|必须|到位|整改|完成|组织|填报|[交补弄改做谈填写开去验办报上收登][完好齐足够掉起]?来?|[，。；！～~ 给让了吧呗哈啊呀下一钟儿]"
@@ -94,6 +93,9 @@ _WHY = phrase("(?:^|(?<=[，。 ]))[^，。]{0,4}(?:问我|等着|要汇总|年�
 
 
 A_FEW_MORE = 6
+_TO_ALL = phrase(
+    f"(?:{_LEADS})*(?:(?:催|提醒|督促)[^，。{NAME[1:-1]}{BRANCH[1:-1]}]{{0,2}}(?:{_THEM}|[，。 ]))"
+)
 _NAMES_SOMETHING = phrase(f"{NAME}|{BRANCH}|{EVENT}|{ITEM}|{TIME}")
 _URGES_LATER = phrase(f"(?:{DAY}|{PERIOD}|{PART}|回头|过.天|等等)[再你帮我]*(?:催|提醒|督促)")
 _A_MATTER = phrase(
@@ -108,11 +110,14 @@ def of_all(said: Said, *, is_behind_its_question: bool) -> OfAll | None:
     """
     spared = said.part("".join(one[0] for one in _SPARED.finditer(said.text)))
     text = _WHY.sub("", _SPARED.sub("", said.text))
-    by_a_day = [one[0] for one in _BY_A_DAY.finditer(text)]
-    rest = said.marks.plain(_BY_A_DAY.sub("", text))
+    by_a_day = [one[0] for one in BY_A_DAY.finditer(text)]
+    rest = said.marks.plain(BY_A_DAY.sub("", text))
     owed = next((what for what, words in _THOSE_WHO.items() if words.search(rest)), "")
     rest = _THOSE_WHO[owed].sub("", rest) if owed else rest
-    if not MAY_URGE.search(rest) or by_a_day[1:] or _NAMES_SOMETHING.search(_BY_A_DAY.sub("", text)):
+    is_to_all = is_behind_its_question and not spared.text and not owed and _TO_ALL.match(said.text)
+    if is_to_all and (chase := chase_in(said)) and chase.wish.words:
+        return OfAll(chase.wish.until, [], "", chase.wish.words)
+    if not MAY_URGE.search(rest) or by_a_day[1:] or _NAMES_SOMETHING.search(BY_A_DAY.sub("", text)):
         return None
     if _URGES_LATER.search(text):
         return None
@@ -122,13 +127,7 @@ def of_all(said: Said, *, is_behind_its_question: bool) -> OfAll | None:
     branches = list(spared.values(BRANCH))
     if ALL in branches or OWN in branches or len(spared.known()) != len(re.findall(NAME, spared.text)):
         return None
-    until = _until(said.part(by_a_day[0]).aside()) if by_a_day else None
+    until = last_day(said.part(by_a_day[0]).aside()) if by_a_day else None
     if by_a_day and (until is None or until < said.today):
         return None
     return OfAll(until, [*branches, *(one.name for one in spared.known())], owed)
-
-
-def _until(said: Said) -> date | None:
-    """Of a week or a month, its last day."""
-    days = said.span(Tense.FUTURE)
-    return said.glance(Tense.FUTURE) or (date.fromisoformat(days["to"]) if days else None)
