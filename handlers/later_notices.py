@@ -2,7 +2,7 @@
 
 from bot import wording
 from bot.affairs import notices_in_words
-from bot.affairs.notices_in_words import NotOut
+from bot.affairs.notices_in_words import Promised
 from bot.chat import Reply
 from bot.conversation import put_off
 from bot.conversation.own_words import MOST_NAMES, TOO_FAR, announced, put_off_until
@@ -42,7 +42,7 @@ def not_out_yet(message: Message, work: Work) -> Reply | Proposal | Question:
     return _moved(message, work, meant[0])
 
 
-def _moved(message: Message, work: Work, notice: NotOut) -> Reply | Proposal:
+def _moved(message: Message, work: Work, notice: Promised) -> Reply | Proposal:
     at, goes = put_off.wanted_at(message), put_off.goes_at(message)
     if at > message.at + notices_in_words.FARTHEST:
         return Reply(TOO_FAR)
@@ -73,5 +73,5 @@ def _moved(message: Message, work: Work, notice: NotOut) -> Reply | Proposal:
     return Reply(announced(message, whom, many), done="已通知")
 
 
-def _line(notice: NotOut) -> str:
+def _line(notice: Promised) -> str:
     return f"“{notice.words}”，定在{wording.moment(notice.goes)}发给{len(notice.promised)}人。"

@@ -119,14 +119,14 @@ def _as_they_get_it(what: str, found: Sequence[Nudge]) -> str:
 
 
 def _matter(message: Message, what: str, first: Nudge) -> str:
-    """Of which one is reminded once a day: another meeting or month, or a new term, is another."""
+    """Of which one is reminded once a day: another meeting or month, a new term or other words, is another."""
     slots = message.slots
     which = {
         "branches": slots.get("event"),
         "check_in": first.text,
         "dues": time_owed(message, what),
     }
-    its_own = which.get(what), slots.get("until")
+    its_own = which.get(what), slots.get("until"), *filter(None, [slots.get("note")])
     return f"{what}:{crc32(str(its_own).encode())}" if any(its_own) else what  # as the pages call it
 
 

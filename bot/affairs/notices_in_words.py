@@ -28,13 +28,18 @@ A_REPETITION = timedelta(hours=1)
 
 
 @dataclass(frozen=True, slots=True)
-class NotOut:
-    """A notice of which nobody has got anything yet."""
+class Promised:
+    """His words, when they go, and what is promised of them to each."""
 
     matter: str
     words: str
     goes: datetime
     promised: tuple[Promise, ...]
+
+    @property
+    def is_a_notice(self) -> bool:
+        """Else a word that is passed on."""
+        return _is_a_notice(self.promised[0].reply.text)
 
 
 def to_secretaries(
@@ -141,8 +146,27 @@ def sent_last(work: Work, by: Person, since: datetime) -> tuple[str, list[Promis
     return words, [one for one in promised if one.key.startswith(matter)]
 
 
-def not_out_yet(work: Work, by: Person) -> list[NotOut]:
+def not_out_yet(work: Work, by: Person) -> list[Promised]:
     """His own, the newest last."""
+    return [one for one in _each(work, by) if _is_still_here(one, work)]
+
+
+def gone_out(work: Work, by: Person) -> list[Promised]:
+    """The same; words that he has sent more than once, as they went to the most."""
+    widest: dict[str, Promised] = {}
+    for one in _each(work, by):
+        if not _is_still_here(one, work):
+            widest[one.words] = max(one, widest.pop(one.words, one), key=lambda each: len(each.promised))
+    return list(widest.values())
+
+
+def _is_still_here(notice: Promised, work: Work) -> bool:
+    return all(
+        one.state == "due" and not one.attempts and one.not_before > work.at for one in notice.promised
+    )
+
+
+def _each(work: Work, by: Person) -> list[Promised]:
     signed, told = f"\n（{wording.comrade(by)}发）", f"{wording.comrade(by)}让我转告："
     his: dict[str, list[Promise]] = {}
     for one in _his(work, by):
@@ -154,25 +178,26 @@ def not_out_yet(work: Work, by: Person) -> list[NotOut]:
         )
 
     return [
-        NotOut(matter, words(each[0].reply.text), each[0].not_before.astimezone(work.at.tzinfo), tuple(each))
+        Promised(
+            matter, words(each[0].reply.text), each[0].not_before.astimezone(work.at.tzinfo), tuple(each)
+        )
         for matter, each in his.items()
-        if all(one.state == "due" and not one.attempts and one.not_before > work.at for one in each)
     ]
 
 
-def call_off(work: Work, notice: NotOut) -> None:
+def call_off(work: Work, notice: Promised) -> None:
     """As if it had never been promised, so that the same words can be sent after all."""
     for one in notice.promised:
         work.promises.kept(one.key)
 
 
-def move(work: Work, house: House, by: Person, notice: NotOut, to: datetime) -> int:
+def move(work: Work, house: House, by: Person, notice: Promised, to: datetime) -> int:
     """To the same people. Returns how many."""
     call_off(work, notice)
     return send(work, house, by, not_twice(work, house, by, _as_promised(work, notice.promised), to), to)
 
 
-def those_of(work: Work, notice: NotOut) -> list[Person]:
+def those_of(work: Work, notice: Promised) -> list[Person]:
     return [one.person for one in _as_promised(work, notice.promised)]
 
 
@@ -235,7 +260,9 @@ def _his_keys(by: Person) -> str:
 
 
 def to_the_same(work: Work, by: Person, words: str) -> list[Nudge]:
-    """To those whom his last notice was for, as that was sent."""
+    """To those whom the notice with these words was for, else his last one, as that was sent."""
+    if same := next((one for one in gone_out(work, by) if one.words == words), None):
+        return _as_promised(work, same.promised)
     before, promised = sent_last(work, by, work.at - LATELY) or ("", [])
     return [
         Nudge(one.person, one.text.replace(f"】{before}", f"】{words}", 1))

@@ -3,7 +3,6 @@
 Nothing is written by it: each is shown first.
 """
 
-from collections.abc import Callable
 from datetime import date, datetime, time
 from functools import partial
 
@@ -12,10 +11,9 @@ from bot.chat import Reply
 from bot.conversation import waiting
 from bot.conversation.alarms import FORGET, SET, WHICH
 from bot.conversation.handling import together
-from bot.conversation.hearing import MustWrite
 from bot.conversation.last_exchange import FRESH
 from bot.conversation.router import Message
-from bot.conversation.second_try import Instead, Tried, or_another_card
+from bot.conversation.second_try import Instead, Rather, Tried
 from bot.language.context import how_it_went, replies
 from bot.language.context.his_reminders import afterwards
 from bot.language.context.his_reminders.in_one_message import OwnReminder, worked_out
@@ -27,42 +25,37 @@ LATELY = 2
 """So many answers back a reminder is still in hand: his thanks may come between."""
 
 
-def answered(
-    message: Message, typed: str, usual: Callable[[], Reply], work: Work, *, may_write: bool
-) -> Reply:
-    """Raises MustWrite where there is something to try, which only the writer can undo."""
+def rather(message: Message, typed: str, work: Work) -> Rather | None:
     is_said = afterwards.SPEAKS_OF_ONE.search(typed) is not None
-    if not is_said and not afterwards.MAY_CHANGE_ONE.search(typed):
-        return usual()
-    said = message.reader.marked(typed, message.sender, message.at)
-    meant = _changed(message, said, work)
-    if meant is None and is_said and (new := worked_out(said)):
+    meant = _changed(message, typed, work) if is_said or afterwards.MAY_CHANGE_ONE.search(typed) else None
+    if meant is None and is_said and (new := worked_out(_marked(message, typed))):
         meant = _to_be_set(new)
-    if meant is None:
-        return usual()
-    if not may_write:
-        raise MustWrite
-    if meant.slots.get(WHICH) == []:
-        return _which_of_them(message, work)
-    return or_another_card(message, usual, partial(_rather, message, meant, work), work)
+    return meant and partial(_instead, message, meant, work)
 
 
-def _changed(message: Message, said: Said, work: Work) -> Reading | None:
-    card = waiting.current(message, work)
-    shown = waiting.waits(card).readings if card and card.shown and card.expires_at > message.at else ()
+def _marked(message: Message, typed: str) -> Said:
+    return message.reader.marked(typed, message.sender, message.at)
+
+
+def _changed(message: Message, typed: str, work: Work) -> Reading | None:
+    shown = waiting.on_its_card(message, work)
     if (
         len(shown) == 1
         and shown[0].slots.get("what") == SET
         and (on_it := _on_the_card(message, shown[0].slots))
     ):
-        found = afterwards.changed(said, [on_it], is_in_hand=True)
+        found = afterwards.changed(_marked(message, typed), [on_it], is_in_hand=True)
         kept = {name: shown[0].slots[name] for name in ("moves", WHICH) if name in shown[0].slots}
         return _to_be_set(found.instead, **kept) if found and found.instead else None
     his = sorted(own_reminders.standing(work, message.sender), key=lambda one: one.id) if not shown else []
     standing = [
         OwnReminder(one.not_before.astimezone(message.at.tzinfo), own_reminders.words_of(one)) for one in his
     ]
-    found = afterwards.changed(said, standing, is_in_hand=_is_in_hand(message, work)) if his else None
+    found = (
+        afterwards.changed(_marked(message, typed), standing, is_in_hand=_is_in_hand(message, work))
+        if his
+        else None
+    )
     if found is None:
         return None
     which = {WHICH: [his[one].key for one in found.places]}
@@ -101,32 +94,21 @@ def _to_be_set(one: OwnReminder, **more: object) -> Reading:
     return reading(Intent.NOTIFY, what=SET, date=one.at.date(), time=f"{one.at:%H:%M}", note=one.note, **more)
 
 
-def _rather(message: Message, meant: Reading, work: Work, usual: Tried) -> Instead | None:
+def _instead(message: Message, meant: Reading, work: Work, usual: Tried) -> Instead | None:
     """Unless a new reminder comes with another matter, which the usual answer has seen to as well."""
-    is_new = (
-        meant.slots["what"] == SET and "moves" not in meant.slots and waiting.current(message, work) is None
-    )
-    if how_it_went.answers_before_its_card(usual.reply.text) or (usual.wrote and is_new):
+    if meant.slots.get(WHICH) == []:
+        return partial(_which_of_them, message, work)
+    shown = usual.waits if how_it_went.is_a_card(usual.reply.text) else ()
+    is_new = meant.slots["what"] == SET and "moves" not in meant.slots
+    has_more = {one.slots.get("what") == SET for one in shown} == {True, False}
+    if is_new and (has_more or how_it_went.answers_before_its_card(usual.reply.text)):
         return None
-    if {one.slots.get("what") == SET for one in usual.waits} == {True, False} and how_it_went.is_a_card(
-        usual.reply.text
-    ):
-        return None
-    is_it = (
-        how_it_went.is_a_card(usual.reply.text)
-        and len(usual.waits) == 1
-        and meant.slots.items() <= usual.waits[0].slots.items()
-    )
+    is_it = len(shown) == 1 and meant.slots.items() <= shown[0].slots.items() and not usual.wrote
     return None if is_it else partial(_card, message, meant, work)
 
 
 def _card(message: Message, meant: Reading, work: Work) -> Reply:
-    card = waiting.current(message, work)
-    if (
-        card
-        and [one.slots.get("what") for one in waiting.waits(card).readings] == [SET]
-        and meant.slots["what"] == SET
-    ):
-        work.pending.drop(card.address)
+    if [one.slots.get("what") for one in waiting.on_its_card(message, work)] == [SET]:
+        work.pending.drop(str(message.address))
     words = "取消提醒" if meant.slots["what"] == FORGET else "提醒我"
     return together(message.about(PartSaid(words, Understanding((meant,)))), [meant], work)

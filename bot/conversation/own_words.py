@@ -15,12 +15,15 @@ from bot.conversation.who_owes import posts_told
 from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office, Person
 from bot.language.exactly.addressees import BUT, MEMBERS, THE_SAME, circles_of, is_to_nobody_yet
 from bot.language.exactly.addressing import INSPECTORS, PASSED_ON, TO
+from bot.language.exactly.put_off import misread_then
 from bot.language.exactly.those_meant import ON, WHO
 from bot.language.intents import SAID, Slots
 from bot.language.slots.nudging import ONLY, WORDS
 from bot.store.work import Work
 
 MOST_NAMES = 8
+FIRST_SENT = "first_sent"
+"""The slot with the day on which the same words went out before."""
 _THOSE_WHO = {
     "probationary": "预备党员",
     "full": "正式党员",
@@ -71,7 +74,7 @@ def in_own_words(message: Message, work: Work) -> Reply | Proposal:
         if at > message.at or not at_once(message)
         else []
     )
-    remarks = put_off.remarks(message, words)
+    remarks = put_off.remarks(message, words) + _said_before(message, words)
     if is_passed_on:
         few = wording.people(_names(message, [one.person for one in meant]))  # A long title is cut.
         whole = [("名单", whom)] if few != whom else []
@@ -81,6 +84,12 @@ def in_own_words(message: Message, work: Work) -> Reply | Proposal:
     listed = wording.listed(one.person.name for one in found[:MOST_NAMES]) + "等" * (len(found) > MOST_NAMES)
     who = [("名单", listed)] if WHO in message.slots else []
     return Proposal(f"通知{whom}", (("通知", f"{len(found)}人"), *who, *spared, *later), message.slots, note)
+
+
+def _said_before(message: Message, words: str) -> list[str]:
+    day = day_of(message, FIRST_SENT)
+    word = day and misread_then(words, day, message.today)
+    return [f"这是{wording.day(day)}的原话，请留意“{word}”现在还对不对。"] if day and word else []
 
 
 def put_off_until(message: Message, deed: str) -> Reply:

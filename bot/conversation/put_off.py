@@ -5,7 +5,7 @@ from datetime import datetime, time, timedelta
 from bot import wording
 from bot.affairs import notices_in_words
 from bot.affairs.notices import opening
-from bot.affairs.notices_in_words import NotOut
+from bot.affairs.notices_in_words import Promised
 from bot.conversation import waiting
 from bot.conversation.by_themselves import noted
 from bot.conversation.just_confirmed import IS_OUT
@@ -128,7 +128,7 @@ def _shown(message: Message, work: Work) -> str:
     return next((one for one in lately if replies.tells_something(one) or replies.has_put_off(one)), "")
 
 
-def _those_meant(message: Message, said: Said, his: list[NotOut], work: Work) -> list[NotOut]:
+def _those_meant(message: Message, said: Said, his: list[Promised], work: Work) -> list[Promised]:
     """Those of the day that he names, or put off from it; else those that he has just been told of; else his last notice, if it waits."""
     if (day := put_off.its_day(said)) is not None:
         days = (day, opening(message.house, datetime.combine(day, time.min, message.at.tzinfo)).date())

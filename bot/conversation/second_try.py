@@ -71,19 +71,24 @@ def or_rather(message: Message, usual: Callable[[], Reply], others: Sequence[Sec
 
 
 Instead = Callable[[], Reply]
+Rather = Callable[[Tried], Instead | None]
+"""With the usual answer before its eyes, it may know another."""
 
 
-def or_another_card(
-    message: Message, usual: Callable[[], Reply], rather: Callable[[Tried], Instead | None], work: Work
+def or_instead(
+    message: Message, usual: Callable[[], Reply], rather: Rather, work: Work, is_good: Callable[[Tried], bool]
 ) -> Reply:
-    """The usual answer, unless with it before its eyes `rather` knows another, and that is a card."""
     known: list[Instead] = []
 
     def is_needed(first: Tried) -> bool:
         known.extend(filter(None, [rather(first)]))
         return bool(known)
 
-    return or_rather(message, usual, [SecondTry(is_needed, lambda: known[0](), _is_a_card)], work)
+    return or_rather(message, usual, [SecondTry(is_needed, lambda: known[0](), is_good)], work)
+
+
+def or_another_card(message: Message, usual: Callable[[], Reply], rather: Rather, work: Work) -> Reply:
+    return or_instead(message, usual, rather, work, _is_a_card)
 
 
 def _is_a_card(second: Tried) -> bool:

@@ -3,16 +3,15 @@
 Nothing is written or sent by it without a card.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from functools import partial
 
 from bot.chat import Reply
 from bot.conversation import waiting
 from bot.conversation.handling import together
-from bot.conversation.hearing import MustWrite
 from bot.conversation.reminder_changed import is_a_reminder
 from bot.conversation.router import Message
-from bot.conversation.second_try import Instead, SecondTry, Tried, or_rather
+from bot.conversation.second_try import Instead, Rather, Tried
 from bot.language.context import how_it_went
 from bot.language.context.chased import order
 from bot.language.context.chased.wish import Wish
@@ -23,43 +22,26 @@ from bot.language.slots.nudging import ONLY, WORDS
 from bot.store.work import Work
 
 
-def answered(
-    message: Message, typed: str, usual: Callable[[], Reply], work: Work, *, may_write: bool
-) -> Reply:
-    """Raises MustWrite where there is something to try, which only the writer can undo."""
+def rather(message: Message, typed: str, work: Work) -> Rather | None:
     if not (message.sender.offices or message.sender.roles):
-        return usual()
-    card = waiting.current(message, work)
-    waited = waiting.waits(card).readings if card and card.shown and card.expires_at > message.at else ()
+        return None
+    waited = waiting.on_its_card(message, work)
     is_waiting = bool(waited) and all(map(is_a_reminder, waited))
     if not (is_waiting or order.MAY_CHASE.search(typed)):
-        return usual()
+        return None
     said = message.reader.marked(typed, message.sender, message.at)
     chase = order.chase_in(said)
     if chase and chase.reminders:
-        rather = partial(_for_those_who_owe, message, chase, waited, work)
-    elif is_waiting and (added := order.added_to_a_card(said)):
-        rather = partial(_added, message, added, waited, work)
-    elif chase and any(chase.wish) and not is_waiting:
-        rather = partial(_with_his_wish, message, chase.wish, waited, work)
-    else:
-        return usual()
-    if not may_write:
-        raise MustWrite
-    known: list[Instead] = []
-
-    def is_needed(first: Tried) -> bool:
-        known.extend(filter(None, [None if first.wrote else rather(first)]))
-        return bool(known)
-
-    return or_rather(
-        message, usual, [SecondTry(is_needed, lambda: known[0](), lambda one: not one.wrote)], work
-    )
+        return partial(_for_those_who_owe, message, chase, waited, work)
+    if is_waiting:
+        added = order.added_to_a_card(said)
+        return added and partial(_added, message, added, waited, work)
+    return partial(_with_his_wish, message, chase.wish, waited, work) if chase and any(chase.wish) else None
 
 
 def _on_its_card(usual: Tried, waited: Sequence[Reading]) -> Sequence[Reading]:
     is_new = how_it_went.is_a_card(usual.reply.text) and usual.waits != tuple(waited)
-    return usual.waits if is_new else ()
+    return usual.waits if is_new and not usual.wrote else ()
 
 
 def _for_those_who_owe(
@@ -68,8 +50,10 @@ def _for_those_who_owe(
     """Unless he has another deed done in the same breath, or the card has it all."""
     shown = _on_its_card(usual, waited)
     deeds = [one for one in shown if one.intent is not Intent.NOTIFY]
-    if any(one.intent is not Intent.PLAN_ITEM for one in deeds) or how_it_went.answers_before_its_card(
-        usual.reply.text
+    if (
+        usual.wrote
+        or any(one.intent is not Intent.PLAN_ITEM for one in deeds)
+        or how_it_went.answers_before_its_card(usual.reply.text)
     ):
         return None
     if any(WORDS in one.slots and (ONLY in one.slots or WHO in one.slots) for one in shown):
@@ -100,7 +84,7 @@ def _with_his_wish(
 def _added(
     message: Message, wish: Wish, waited: Sequence[Reading], work: Work, usual: Tried
 ) -> Instead | None:
-    if usual.waits != tuple(waited) or not how_it_went.passes_it_over(usual.reply.text):
+    if usual.wrote or usual.waits != tuple(waited) or not how_it_went.passes_it_over(usual.reply.text):
         return None
     return partial(_anew, message, [_noted(one, one.slots.get("note"), wish.words) for one in waited], work)
 

@@ -14,10 +14,10 @@ from bot.conversation import (
     asked_and_urged,
     binding,
     every_question,
-    his_reminders,
     in_a_group,
     in_pieces,
     just_shown,
+    known_by_its_scene,
     last_exchange,
     last_looks,
     last_question,
@@ -26,7 +26,6 @@ from bot.conversation import (
     pages,
     row_apart,
     same_subject,
-    those_who_owe,
     thread_kept,
     unanswered,
     waiting,
@@ -99,8 +98,7 @@ class Dialogue:
         typed, alone = heard.incoming.text, partial(self._one_part, heard, work)
         usual = partial(every_question.answered, message, typed, usual, alone, work, may_write=may_write)
         usual = partial(asked_and_urged.answered, message, typed, usual, alone, work, may_write=may_write)
-        usual = partial(those_who_owe.answered, message, typed, usual, work, may_write=may_write)
-        return his_reminders.answered(message, typed, usual, work, may_write=may_write)
+        return known_by_its_scene.answered(message, typed, usual, work, may_write=may_write)
 
     def _one_part(self, whole: Heard, work: Work, words: str) -> Reply:
         """Some of its words, with all the looks that a message gets."""

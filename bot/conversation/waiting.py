@@ -330,3 +330,9 @@ def has_replaced(card: Pending, reply: Reply) -> bool:
 
 def _replaced(card: Pending) -> str:
     return f"上一条待确认的“{card.shown}”{_not_done(card)}，已由本条代替。"
+
+
+def on_its_card(message: Message, work: Work) -> tuple[Reading, ...]:
+    """Nothing where a question waits, or the card has lapsed."""
+    card = current(message, work)
+    return waits(card).readings if card and card.shown and card.expires_at > message.at else ()

@@ -266,7 +266,7 @@ _YES_AT_LAST = phrase(
 
 
 _SEND_IT_SO = phrase(f"{_SOFT}[， ]?那?[先就]?这[么样][发办定登记]吧?。?")
-_AWAY_WITH_IT = phrase(f"(?:{_SOFT}[， ]?(?:取消|删[掉除]?|去掉)|删[掉除]?|去掉)[了吧。]*")
+_AWAY_WITH_IT = phrase(f"(?:(?:{_SOFT}|是的)[， ]?(?:取消|删[掉除]?|去掉)|删[掉除]?|去掉)[了吧。]*")
 
 
 _PASS_IT_ON = phrase(

@@ -228,3 +228,7 @@ def finds_nobody_to_remind(shown: str) -> bool:
 
 def only_returns_thanks(shown: str) -> bool:
     return shown.startswith(("不客气", "好的。"))
+
+
+def has_hurried(shown: str) -> bool:
+    return shown.startswith(("已再次提醒", "今天已经提醒过"))

@@ -15,7 +15,7 @@ from bot.language.phrase import phrase
 LONGEST = 70
 SPEAKS_OF_ONE = phrase("提醒|闹钟|[叫喊]我")
 MAY_CHANGE_ONE = phrase(
-    "[那这一两俩][个条]|[点号天早晚周:]|礼拜|星期|[改换挪删撤]|小时|分钟|取消|去掉|不[要用]"
+    "[那这一两俩][个条]|[点号天早晚周:]|礼拜|星期|[改换挪删撤]|小时|分钟|取消|去掉|不[要用必]|算了|当我|作[废罢]"
 )
 _IT = "(?:的?[那这]一?[个条件]事?儿?|的|[一两俩][个条])(?:提醒|闹钟)?|的?(?:提醒|闹钟)(?!我)"
 _POINTS = phrase(
@@ -23,7 +23,7 @@ _POINTS = phrase(
 )
 _DROPS = phrase(
     "(?:[就也都先请你]|可以|[帮给][我俺]|直接|把它|算了)*"
-    "(?:删[掉除]?|取?消|当我没说|撤[掉销]?|去[掉了]|关[掉闭]?|作[废罢]|[抹划]掉?|拉倒|算|没必要|用不着|不[要用]|(?P<no_more>(?:不[要用必消需劳]|无需|别|甭|莫)[你您]?再?(?:提醒|叫|喊)[我俺]?)|不用管|别留)[了啦吧哈啊呗叭咯哦]*"
+    "(?:删[掉除]?|取?消|当我没说|撤[掉销]?|去[掉了]|关[掉闭]?|作[废罢]|[抹划]掉?|拉倒|算|没必要|用不着|不[要用]|(?P<no_more>(?:不[要用必消需劳]|无需|别|甭|莫)[你您]?再?(?:提醒|叫|喊)[我俺]?)|不用管|(?:别|不[必用])留)[了啦吧哈啊呗叭咯哦]*"
 )
 _KEEPS_ONLY = phrase("只(?:保?留|要)下?(?P<which>.{2,12})")
 _STAYS = phrase("(?:照旧|不[动变]|别动|留着|保留|不用[改动])[啊哈吧]?$")
@@ -86,7 +86,7 @@ def _those_meant(
     """Their places, the clauses without the words that point at them, and whether those are words of its own."""
     for at, clause in enumerate(each):
         found = _POINTS.fullmatch(clause)
-        if found is None or moment.only_when(said, clause):
+        if found is None or moment.only_when(said, clause) or moment.stays(clause):
             continue
         is_done_to_it = _DROPS.fullmatch(found["rest"]) or moment.only_when(said, found["rest"])
         if not (is_done_to_it or re.search("[那这][个条]", found["which"])):

@@ -13,7 +13,7 @@ from bot.language.phrase import phrase
 _CLAUSE = phrase("[^，。；：！？ （）\n]+")
 _A_WHEN = f"{DAY}|{PART}|{TIME}"
 _NO_PAUSE = phrase(
-    f"(?<=[^，。不])(?=[哎呃啊哦]*(?:不对|不是(?:{_A_WHEN})|拉倒吧)|呃)|(?<=太[早晚迟]了|起不来|来不及|不赶趟|拉倒吧)|(?<=不对|不行|错[了啦])(?!不对)"
+    f"(?<=[^，。不哎呃啊哦])(?=[哎呃啊哦]*(?:不对|不是(?:{_A_WHEN})|拉倒吧)|呃)|(?<=太[早晚迟]了|起不来|来不及|不赶趟|拉倒吧)|(?<=不对|不行|错[了啦])(?!不对)"
     f"|(?<=[了啦呢])(?=(?:{_A_WHEN})+吧|那[条个]|[换改]成|往[前后])|(?<={TIME})(?=是(?:{_A_WHEN}))|(?<=[场庭会差事])(?=[改挪整搁换]到(?:{_A_WHEN})+[^，。]*吧)"
 )
 """Where he has dictated."""
@@ -67,7 +67,9 @@ class When:
         if named is None or not (named.is_bare and named.weekday):
             return at
         ahead = (at + timedelta(weeks=weeks) for weeks in (0, 1))
-        return min((one for one in ahead if one > self.named.at), key=lambda one: abs(one - moved), default=at)
+        return min(
+            (one for one in ahead if one > self.named.at), key=lambda one: abs(one - moved), default=at
+        )
 
     def _on(self, day: date, moved: datetime) -> datetime:
         hour = hour_of(self.named)
