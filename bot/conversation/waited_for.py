@@ -60,7 +60,7 @@ def _by_its_number(message: Message, said: Said, work: Work) -> str | None:
 
 
 def _instead(message: Message, what: str, work: Work, usual: Tried) -> Instead | None:
-    """Unless something is done or shown, other than a word that does not say what it is about."""
+    """Unless something is done or shown, other than a word that does not say what it is about, or a reminder of the branches."""
     shown = usual.waits if how_it_went.is_a_card(usual.reply.text) else ()
     if (
         usual.wrote
@@ -74,4 +74,6 @@ def _instead(message: Message, what: str, work: Work, usual: Tried) -> Instead |
 
 def _misses_it(shown: Reading, what: str) -> bool:
     words = shown.slots.get(WORDS, "")
-    return bool(words) and what not in waited_for.matters_in(words) and not waited_for.wants_a_decision(words)
+    if not words:
+        return shown.slots.get("what") == "item" and "names" in shown.slots and what != LEAVE
+    return what not in waited_for.matters_in(words) and not waited_for.wants_a_decision(words)

@@ -25,7 +25,7 @@ _IS_NO_PART_OF_IT = phrase("[号条项部写“：是我把已都的了]|退|打
 def as_it_is_kept(said: Said, note: str) -> str:
     """As it is where nothing would be left."""
     said = as_items(said.aside())
-    if _ONLY_JOINS.fullmatch(note):
+    if _ONLY_JOINS.fullmatch(note) or _ONLY_HANDS_IT_IN.fullmatch(note):
         return _beside_its_number(said)
     clauses = [one for one in _BETWEEN.split(_from_its_clause(said.words, note)) if one]
     named = re.search(ITEM, said.text)
@@ -58,14 +58,15 @@ def in_place_of_a_scrap(said: Said, note: str, number: str) -> str:
     )
 
 
+_ONLY_HANDS_IT_IN = phrase("(?:可以|就|先)?[交报](?:上去)?[了吧]+")
 _ONLY_JOINS = phrase("另外|此外|还有|对了|然后|同时|另|再就是")
 
 
 def _beside_its_number(said: Said) -> str:
     """另外，笔记已交齐，3号整改完成: what its sentence tells of the papers."""
-    sentence = next((one for one in re.split("[。；！？]", said.text) if re.search(ITEM, one)), "")
+    sentence = next((one for one in re.split("[。；！？]", said.text) if re.search(ITEM, one)), said.text)
     clauses = (said.marks.plain(one) for one in sentence.split("，") if not re.search(ITEM, one))
-    return "，".join(filter(_OF_THE_PAPERS.search, clauses))
+    return "，".join(one for one in clauses if _OF_THE_PAPERS.search(one) and not _ONLY_HANDS_IT_IN.fullmatch(one))
 
 
 _OF_THE_REQUEST = phrase(
