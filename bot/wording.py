@@ -14,8 +14,10 @@ from decimal import Decimal
 from bot.domain.activity import EVENT_NAMES, THERE, Activity, Attendance, Event, Leave, Presence, Reason
 from bot.domain.book_entry import BOOK_NAMES, BookEntry, WhichBook
 from bot.domain.ledger import Service
+from bot.domain.measures.attendance_rate import AttendanceRate
 from bot.domain.measures.outcome import Advice, periods
 from bot.domain.people import Person
+from bot.domain.standard import Standard
 
 _WEEKDAYS = "一二三四五六日"
 _MANY, _FEW = 8, 3
@@ -264,10 +266,16 @@ def stretch(first: date, last: date) -> str:
     return next(names, days(first, last))
 
 
-def cost_of_leave(days_to_make_up: int) -> str:
+def cost_of_leave(standard: Standard) -> str:
+    rate = standard.measure_of(AttendanceRate)
+    fine = (
+        f"开会无故缺席，每人次另扣{number(rate.deduct_unexcused)}分。"
+        if rate and rate.deduct_unexcused
+        else ""
+    )
     return (
-        f"请假本身不扣分，但计入应到、不计入实到，到会率和参学率会降低；{days_to_make_up}天内补学的按到会计算。"
-        "无故缺席每人次另行扣分。"
+        f"请假本身不扣分，但计入应到、不计入实到，到会率和参学率会降低；{standard.study.makeup_within_days}天内补学的按到会计算。"
+        f"{fine}"
     )
 
 

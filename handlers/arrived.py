@@ -1,7 +1,5 @@
 """给李娜那话捎到没: what became of somebody's own word or reminder for a colleague. Nothing else that he was sent is told."""
 
-from collections import Counter
-
 from bot import wording
 from bot.affairs import announcements, notices_in_words
 from bot.affairs.notices_in_words import LATELY
@@ -53,7 +51,7 @@ def _is_on_his_behalf(promise: Promise, message: Message, to: Person) -> bool:
     by, text = message.sender, promise.reply.text
     if promise.key.startswith(notices_in_words.OWN_WORDS):
         return notices_in_words.is_from(promise, by)
-    bears_it = by.name in message.roster.without_longer_names(text.partition("\n附言：")[0], by.name)
+    bears_it = by.name in message.roster.without_longer_names(text.partition("附言：")[0], by.name)
     has_to_do_with_him = to.branch == by.branch or bool(by.roles or to.roles)
     return promise.key.startswith(_ON_HIS_BEHALF) and bears_it and has_to_do_with_him
 
@@ -91,15 +89,7 @@ def notice_arrived(message: Message, work: Work) -> Reply:
     if any(one.words == words for one in notices_in_words.not_out_yet(work, message.sender)):
         goes = wording.moment(promised[0].not_before.astimezone(ZONE))
         return Reply(f"通知“{words}”还没有发，定在{goes}发给{len(promised)}人。")
-    states = Counter(_STATES.get(one.state, "正在发送") for one in promised)
-    day = wording.day(promised[0].not_before.astimezone(ZONE).date())
-    return Reply(
-        f"您{day}的通知“{words}”发给{len(promised)}人：{'，'.join(f'{state}{many}人' for state, many in states.items())}。\n"
-        "谁看了、谁回了，我这里不知道。"
-    )
-
-
-_STATES = {"sent": "已送到", "dead": "没能送到", "expired": "没能送到"}
+    return Reply(notices_in_words.how_it_fared(words, promised))
 
 
 @routes.on(Intent.QUERY_OWN, title="给我的通知", reads=True, about=FOR_HIM, in_group=wording.IN_PRIVATE)

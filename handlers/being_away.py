@@ -37,9 +37,7 @@ def own_exemption(message: Message, work: Work) -> Reply:
 
 @routes.on(Intent.QUERY_RULE, title="请假算不算缺席", reads=True, about="no_absence")
 def no_absence(message: Message, work: Work) -> Reply:
-    rule = (
-        f"请了假的记请假，不记缺席。{wording.cost_of_leave(message.house.standard.study.makeup_within_days)}"
-    )
+    rule = f"请了假的记请假，不记缺席。{wording.cost_of_leave(message.house.standard)}"
     today = work.records.attended(message.sender.account, message.today, message.today)
     if there := [wording.what_and_when(session) for session, mark in today if mark.presence in THERE]:
         return Reply(f"{wording.listed(there)}您已记到会。\n{rule}", aside=rule)

@@ -105,7 +105,7 @@ def cost_of_absence(message: Message, work: Work) -> Reply:
     del work
     if message.says(Cue.LATENESS):
         return Reply("迟到按到会计算，不扣分；到了说“签到”就行。")
-    return Reply(wording.cost_of_leave(message.house.standard.study.makeup_within_days))
+    return Reply(wording.cost_of_leave(message.house.standard))
 
 
 @routes.on(Intent.QUERY_RULE, title="忘了登记还能不能补", reads=True, about="logging_late")

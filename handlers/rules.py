@@ -160,7 +160,7 @@ def _study(standard: Standard, asked: OfStudy | None) -> str:
     if asked is OfStudy.MAKE_UP:
         return f"请假或缺席的，应在活动之后{study.makeup_within_days}天内补学；按期补学的计入参学率，超过的只保留记录。"
     if asked is OfStudy.COST_OF_LEAVE:
-        return wording.cost_of_leave(study.makeup_within_days)
+        return wording.cost_of_leave(standard)
     return ""
 
 

@@ -1,5 +1,6 @@
 """Somebody's own words to those whom he may address [decision 44]."""
 
+from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -13,6 +14,7 @@ from bot.domain import permissions
 from bot.domain.activity import THERE, Presence
 from bot.domain.people import Office, Person, Role, Status
 from bot.domain.refusal import NotAllowed
+from bot.ground.clock import ZONE
 from bot.store.promises import Promise
 from bot.store.work import Work
 
@@ -183,6 +185,18 @@ def _each(work: Work, by: Person) -> list[Promised]:
         )
         for matter, each in his.items()
     ]
+
+
+def how_it_fared(words: str, promised: Sequence[Promise]) -> str:
+    states = Counter(_STATES.get(one.state, "正在发送") for one in promised)
+    day = wording.day(promised[0].not_before.astimezone(ZONE).date())
+    return (
+        f"您{day}的通知“{words}”发给{len(promised)}人：{'，'.join(f'{state}{many}人' for state, many in states.items())}。\n"
+        "谁看了、谁回了，我这里不知道。"
+    )
+
+
+_STATES = {"sent": "已送到", "dead": "没能送到", "expired": "没能送到"}
 
 
 def call_off(work: Work, notice: Promised) -> None:

@@ -338,5 +338,5 @@ def _to_catch_up(branch: str, owed: str, last: date | None) -> str:
 
 def _to_make_up(house: House, owed: list[Activity]) -> str:
     days = wording.listed(wording.day(session.held_on) for session in owed)
-    last = wording.day(make_up_by(house, owed[0].held_on))
-    return f"【补学提醒】您{days}的周五学习还没有补学，请于{last}前补上。补完回复“{wording.day(owed[0].held_on)}的学习补完了”。"
+    last = wording.listed(wording.day(make_up_by(house, session.held_on)) for session in owed)
+    return f"【补学提醒】您{days}的周五学习还没有补学，请{'分别' * (len(owed) > 1)}于{last}前补上。补完回复“{wording.day(owed[0].held_on)}的学习补完了”。"

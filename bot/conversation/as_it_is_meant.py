@@ -7,6 +7,7 @@ from datetime import date
 from bot.conversation.router import Message
 from bot.conversation.term_granted import with_its_only_term
 from bot.domain.activity import Event
+from bot.domain.people import Office
 from bot.language.context import plain_word
 from bot.language.context.framed_steps import under_its_heading
 from bot.language.context.his_pause import from_its_first_day
@@ -62,6 +63,20 @@ def _from_its_term(message: Message) -> Message:
     return replace(message, slots={**rest, "workdays": many}) if many else message
 
 
+def _whose_meeting(message: Message) -> int | None:
+    """陈立的小组会登了没有 asks about the group that he leads, and not whether he was there."""
+    slots = message.slots
+    if (
+        message.intent is not Intent.QUERY_MISSING
+        or slots.get("event") != Event.GROUP_MEETING
+        or "name" not in slots
+    ):
+        return None
+    person = message.roster.member_named(message.sender.branch, slots["name"], message.today)
+    leads = person is not None and Office.GROUP_LEADER in person.offices_on(message.today)
+    return person.group if person and leads and message.says(DeedCue.WHETHER_IT_WAS_HELD) else None
+
+
 def as_it_is_meant(message: Message) -> Message:
     """1号难以通过, read as a yes: the no is shown. And a room goes by its name."""
     if not message.confirmed and (unannounced := quietly(clean(message.text), message.reading)):
@@ -85,6 +100,10 @@ def as_it_is_meant(message: Message) -> Message:
         return replace(message, intent=Intent.QUERY_ITEMS, slots={"item": message.slots["item"]})
     if message.confirmed or message.tap is not None:
         return message
+    if group := _whose_meeting(message):
+        return replace(
+            message, slots=reading(message.intent, **{**message.slots, "name": None, "group": group}).slots
+        )
     if message.intent is Intent.SUBMIT_ITEM and (
         why := ground_of_an_objection(message.slots.get("note", ""))
     ):

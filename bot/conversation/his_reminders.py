@@ -30,7 +30,7 @@ def rather(message: Message, typed: str, work: Work) -> Rather | None:
     meant = _changed(message, typed, work) if is_said or afterwards.MAY_CHANGE_ONE.search(typed) else None
     if meant is None and is_said and (new := worked_out(_marked(message, typed))):
         meant = _to_be_set(new)
-    return meant and partial(_instead, message, meant, work)
+    return partial(_instead, message, meant, work) if meant else None
 
 
 def _marked(message: Message, typed: str) -> Said:
@@ -110,5 +110,5 @@ def _instead(message: Message, meant: Reading, work: Work, usual: Tried) -> Inst
 def _card(message: Message, meant: Reading, work: Work) -> Reply:
     if [one.slots.get("what") for one in waiting.on_its_card(message, work)] == [SET]:
         work.pending.drop(str(message.address))
-    words = "取消提醒" if meant.slots["what"] == FORGET else "提醒我"
+    words = "取消提醒" if meant.slots["what"] == FORGET else message.text
     return together(message.about(PartSaid(words, Understanding((meant,)))), [meant], work)

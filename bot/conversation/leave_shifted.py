@@ -24,6 +24,8 @@ def with_other_bounds(turn: Utterance) -> Readings:
         return ()
     if may_be_of_more and turn.alone.readings[0].intent in _OF_ANOTHER_TERM and not names_the_leave(said):
         return ()
+    if [one.intent for one in turn.plainly] == [Intent.REVOKE] and new_bounds.needs_none(said):
+        return ()
     one = _in_hand(turn) if new_bounds.may_shift_it(said) else None
     if one is None:
         return ()

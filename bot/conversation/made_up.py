@@ -12,7 +12,7 @@ from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.activity import Event
 from bot.domain.people import Person
-from bot.language.context.which_missed import made_up, may_tell_which, means_to, tells_which_it_was
+from bot.language.context.which_missed import asks_when, made_up, may_tell_which, means_to, tells_which_it_was
 from bot.language.intents import Asked, Choice, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said, reading
@@ -29,8 +29,10 @@ def which_were_made_up(
     """Of himself, or of the one colleague whom he names; None where it was read so, or nothing tells which."""
     is_clear = alone.asked is None and alone.sure is Sure.QUITE
     taken_for = _TAKEN_FOR | ({Intent.QUERY_OWN} if tells_which_it_was(said) else set())
-    if not may_tell_which(message.text) or (
-        is_clear and not {one.intent for one in alone.readings} <= taken_for
+    if (
+        asks_when(said.words)
+        or not may_tell_which(message.text)
+        or (is_clear and not {one.intent for one in alone.readings} <= taken_for)
     ):
         return None
     if (

@@ -79,6 +79,10 @@ def urged(message: Message, understanding: Understanding, work: Work) -> Underst
     ]
     if intents[0] is not Intent.NOTIFY or {WORDS, TO} & set(understanding.readings[0].slots):
         return None
+    if "event" in understanding.readings[0].slots and not (
+        message.says(Cue.URGES) or message.says(Cue.LEAVE)
+    ):
+        return None
     is_a_guess_at_another = bool(offered) and understanding.readings[0].slots.get("what") == "check_in"
     if is_a_guess_at_another or not _may_be_his_approver(message, understanding.readings[0]):
         return None

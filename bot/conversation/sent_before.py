@@ -4,6 +4,7 @@ from functools import partial
 
 from bot import wording
 from bot.affairs import notices_in_words
+from bot.affairs.notices_in_words import Promised
 from bot.chat import Reply
 from bot.conversation.handling import together
 from bot.conversation.own_words import FIRST_SENT
@@ -11,7 +12,7 @@ from bot.conversation.router import Message
 from bot.conversation.second_try import Instead, Rather, Tried
 from bot.domain.people import COMMITTEE_OFFICES, Office
 from bot.language.context import how_it_went
-from bot.language.context.sent_before import MAY_POINT, Pointed, Sent, pointed_at
+from bot.language.context.sent_before import MAY_POINT, Pointed, Sent, asks_whether_it_arrived, pointed_at
 from bot.language.exactly.addressees import THE_SAME, to_these
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
@@ -36,7 +37,15 @@ def rather(message: Message, typed: str, work: Work) -> Rather | None:
         for one in his
     ]
     pointed = pointed_at(message.reader.marked(typed, by, message.at), sent, _circles(message))
+    if pointed and pointed.only_asks and asks_whether_it_arrived(typed):
+        return partial(_how_it_fared, his[pointed.places[-1]])
     return pointed and partial(_instead, message, pointed, sent, work)
+
+
+def _how_it_fared(meant: Promised, usual: Tried) -> Instead | None:
+    if not meant.is_a_notice or usual.wrote or meant.words in usual.reply.text:
+        return None
+    return partial(Reply, notices_in_words.how_it_fared(meant.words, meant.promised))
 
 
 def _circles(message: Message) -> dict[str, frozenset[str]]:

@@ -24,7 +24,7 @@ def rather(message: Message, typed: str, work: Work) -> Rather | None:
     if (message.sender.roles and not message.sender.offices) or not waited_for.MAY_HURRY.search(typed):
         return None
     said = message.reader.marked(typed, message.sender, message.at)
-    what = _meant(message, said, work) if waited_for.hurries(said) else None
+    what = _meant(message, said, work) if waited_for.hurries(said) or waited_for.hears_nothing(said) else None
     return partial(_instead, message, what, work) if what else None
 
 
@@ -43,7 +43,12 @@ def _meant(message: Message, said: Said, work: Work) -> str | None:
         people = {one.person for one in deciders.get(meant[0], ())}
         is_another = meant[0] != LEAVE and others and others.isdisjoint(people) and "书记" not in said.words
         return meant[0] if len(meant) == 1 and not is_another else None
-    if named or by.roles or waited_for.is_of_another_matter(said.words) or not waited_for.wants_a_decision(said.words):
+    if (
+        named
+        or by.roles
+        or waited_for.is_of_another_matter(said.words)
+        or not waited_for.wants_a_decision(said.words)
+    ):
         return None
     meant = [what for what, those in deciders.items() if others and others <= {one.person for one in those}]
     return meant[0] if len(meant) == 1 else None if others else _by_its_number(message, said, work)

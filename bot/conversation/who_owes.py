@@ -63,7 +63,10 @@ def owed_and_by_whom(message: Message, work: Work) -> tuple[str, list[Nudge]]:
     if not names and message.sender.group and message.says(Cue.OUR_GROUP):
         members = message.roster.members(message.sender.branch, message.today)
         names = [one.name for one in members if one.group == message.sender.group]
-    is_to_sign = UNSIGNED in message.slots or message.says(ProblemCue.ONLY_NOT_SIGNED_FOR)
+    says_so = not message.confirmed and message.says(
+        ProblemCue.ONLY_NOT_SIGNED_FOR
+    )  # the card has said which
+    is_to_sign = UNSIGNED in message.slots or says_so
     if what == "item" and message.sender.roles and is_to_sign:
         what = Matter.SIGNATURE.value
     if what == "leaders" and permissions.may_rank(message.sender) and not message.sender.offices:

@@ -11,10 +11,12 @@ from bot.conversation.just_said import JUST
 from bot.conversation.more_than_meant import has_undone_since
 from bot.conversation.router import Message, Proposal, Question
 from bot.conversation.slots import day_of, event_of
-from bot.domain.activity import THERE, Leave
+from bot.domain.activity import THERE, Event, Leave
 from bot.language.intents import SAID, SHOWN_FIRST, Choice, Intent, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days
+from bot.language.marking.marks import DAY
 from bot.language.marking.said import Said, reading
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
@@ -29,6 +31,16 @@ def _standing(message: Message, work: Work) -> list[Leave]:
 
 def _shown(one: Leave, remark: str) -> Proposal:
     return replace(less_leave.whole(one, one.start), slots={"leave": one.id}, note=remark)
+
+
+def _names_its_day_too(message: Message, one: Leave) -> bool:
+    """专家改到周四，周五的假不请了"""
+    said = message.reader.marked(message.text, message.sender, message.at)
+    days = (day.on(message.today, Tense.FUTURE, message.house.calendar) for day in said.values(DAY))
+    is_of_its_study = said.event_code() == Event.FRIDAY_STUDY and leave.concerns(
+        one, Event.FRIDAY_STUDY, None
+    )
+    return is_of_its_study or any(day and leave.concerns(one, None, day) for day in days)
 
 
 def _may_be_another(message: Message, one: Leave, work: Work) -> bool:
@@ -164,6 +176,8 @@ def leave_alone(message: Message, work: Work) -> Reply | Proposal:
         return Reply("没有找到您可以撤回的请假，什么也没有撤销。")
     on = day_of(message)
     if on is not None and on > message.today and not leave.concerns(asked, None, on):
+        if _names_its_day_too(message, asked):
+            return _shown(asked, "不是要撤这条的，请取消。")
         return Reply(f"{wording.day(on)}您没有请假，什么也没有撤销。{wording.leave(asked)}照旧。")
     if not message.confirmed and _may_be_another(message, asked, work):
         return _shown(

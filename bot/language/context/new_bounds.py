@@ -147,3 +147,11 @@ def _nearest(said: Said, day: Day, start: date) -> date | None:
 
 def _not_before(said: Said, day: Day, first: date) -> date | None:
     return day.not_before(max(first, said.today), said.today, said.calendar)
+
+
+_NEEDS_NONE = phrase("假就?不用?请了[吧啊。]*$")
+
+
+def needs_none(said: Said) -> bool:
+    """改11号走了，8号的假不用请了"""
+    return said.has(_NEEDS_NONE)

@@ -30,10 +30,11 @@ _AGAIN = phrase(
     "|抄[送给]|加发|(?:[条句的容知话]|原样|直接)(?:转|发[给他她])|[，。](?:发|转)给"
 )
 _ASKS = phrase(
-    "[啥]|什么|怎么(?:[写说讲]|通知)|咋[写说讲]|[念调翻找](?:出来|给我)|给我看|我看[看一下]|[查看]一?下[^，。]*(?:原[话文]|内容)|写的?(?:多少|几|没写)"
+    "[啥]|什么|怎么(?:[写说讲]|通知)|咋[写说讲]|[念调翻找](?:出来|给我)|给我看|我看[看一下]|[查看]一?下[^，。]*(?:原[话文]|内容)|写的?是?(?:多少|几|没写|在?哪)"
 )
+_HAS_ARRIVED = phrase("[收发送看]到了?[没吗么]")
 _IS_NO_ORDER = phrase(
-    "：.{4}|[不别甭]用?要?再?发了|撤|取消|改[成到为一]|更正|错了|加一?句|补充|收到[没吗]|[发送]出去[没了]|提醒我"
+    "：.{4}|[不别甭]用?要?再?发了|撤|取消|改[成到为一]|更正|错了|加一?句|补充|[发送]出去[没了]|(?<!到)了(?:没有?|吗)？?$|提醒我"
 )
 _NOT_THAT = phrase("不是[^，。]{1,10}[，。]|别光[^，。]{1,8}[，。]|[^，。]{0,6}不用了?(?=[，。]|$)")
 _IS_OF_ANY = phrase("[通知昨天再发遍请给那条个下周前于]")
@@ -75,10 +76,10 @@ def pointed_at(said: Said, sent: Sequence[Sent], whose: dict[str, frozenset[str]
         whose: the names in the circles that are called by their office, such as `committee`.
     """
     words = said.words
-    asks, again = _ASKS.search(words), _AGAIN.search(words)
+    asks, again = _ASKS.search(words) or _HAS_ARRIVED.search(words), _AGAIN.search(words)
     if len(words) > LONGEST or _IS_NO_ORDER.search(words) or not (asks or again):
         return None
-    only_asks = bool(asks) and not (
+    only_asks = asks is not None and not (
         again and again.start() > asks.start() and "看" not in words[again.start() :]
     )
     words = _NOT_THAT.sub("", words)
@@ -96,11 +97,19 @@ def pointed_at(said: Said, sent: Sequence[Sent], whose: dict[str, frozenset[str]
         places = [one for one in places if one in those] or places
     if not places:
         return None
-    if not any(fitting) and _TO_MANY.search(words) and (notices := [one for one in places if sent[one].is_a_notice]):
+    if (
+        not any(fitting)
+        and _TO_MANY.search(words)
+        and (notices := [one for one in places if sent[one].is_a_notice])
+    ):
         places = notices
     place = next((at for at, way in _BY_PLACE.items() if way.search(words) and at < len(places)), None)
     places = places if place is None else [places[place]]
     return Pointed(places, [] if only_asks else _those_it_is_for(rest, said), only_asks)
+
+
+def asks_whether_it_arrived(words: str) -> bool:
+    return _HAS_ARRIVED.search(words) is not None
 
 
 def _with_its_words(words: str, sent: Sequence[Sent]) -> list[int]:

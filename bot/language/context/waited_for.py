@@ -7,7 +7,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 LONGEST = 70
-MAY_HURRY = phrase("催|急|推[一他她]|滴滴|提个?醒|吆喝|[敦督]促|[让请叫喊烦]")
+MAY_HURRY = phrase("动静|回音|催|急|推[一他她]|滴滴|提个?醒|吆喝|[敦督]促|[让请叫喊烦]")
 _DECIDES = "批|验|核|审|看一?[下眼看]|处理|[答批]复|同意|往前排|快点|尽[快早]|优先|定下来|回个?话|结论"
 _SOMEBODY = f"(?:{NAME}|[他她]们?|检查[组员]|机关党委|[^，。我你]{{0,3}}(?:书记|组长|老师|领导|哥|姐))"
 _HURRIES = phrase(
@@ -39,7 +39,15 @@ def is_of_another_matter(words: str) -> bool:
     return _OF_ANOTHER_MATTER.search(words) is not None
 
 
-_WANTS_A_DECISION = phrase(f"催|{_DECIDES}")
+_HEARS_NOTHING = phrase(f"{NAME}(?:那边)?(?:怎么|咋)?(?:还|一直)没有?(?:动静|回音)[啊呢吗？。]*")
+
+
+def hears_nothing(said: Said) -> bool:
+    """许书记还没动静？"""
+    return _HEARS_NOTHING.fullmatch(said.text) is not None
+
+
+_WANTS_A_DECISION = phrase(f"催|动静|回音|{_DECIDES}")
 
 
 def wants_a_decision(words: str) -> bool:

@@ -90,3 +90,11 @@ _MEANS_TO = phrase("打算|准备|想|今晚|明天|周末")
 def means_to(words: str) -> bool:
     """我打算周末把它补了"""
     return _MEANS_TO.search(words) is not None
+
+
+_ASKS_WHEN = phrase("(?:哪天|几号|(?:什么|啥)时候)[之以]?前?[得要能]?补")
+
+
+def asks_when(words: str) -> bool:
+    """最晚哪天补上: he has not yet."""
+    return _ASKS_WHEN.search(words) is not None

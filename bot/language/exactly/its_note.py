@@ -17,7 +17,7 @@ _OF_THE_PAPERS = phrase(
 )
 _HANDS_IT_IN = phrase("提?交(?:吧|了啊|一下|验收|$)|没了|改")
 _ONLY_THE_STEP = phrase(
-    f"(?:[把请再先给就吧了啊哈]|麻烦|帮我|{ITEM}|问题|那[条个]|已经?|现在|整?改[完好]毕?|提交|验收|退回?|打回|一下|重改)+|简单说|长话短说"
+    f"(?:[把请再先给就吧了啊哈]|麻烦|帮我|{ITEM}|问题|那[条个]|已经?|现在|整?改[完好]毕?|提交|验收|退回?|打回|一下|重改)+|简单说|长话短说|不是(?:报|记)?进[展度]"
 )
 _IS_NO_PART_OF_IT = phrase("[号条项部写“：是我把已都的了]|退|打回|改[完好]|完成")
 
@@ -35,7 +35,7 @@ def as_it_is_kept(said: Said, note: str) -> str:
     kept = list(takewhile(lambda one: not closes_a_report(one), told))
     kept += [one for one in told[len(kept) :] if _OF_THE_PAPERS.search(_HANDS_IT_IN.sub("", one))]
     if not kept or not any(one not in before for one in told):
-        return note
+        return note if told else ""
     return _from_its_clause(said.words, note) if kept == clauses else "，".join(kept)
 
 
@@ -66,7 +66,9 @@ def _beside_its_number(said: Said) -> str:
     """另外，笔记已交齐，3号整改完成: what its sentence tells of the papers."""
     sentence = next((one for one in re.split("[。；！？]", said.text) if re.search(ITEM, one)), said.text)
     clauses = (said.marks.plain(one) for one in sentence.split("，") if not re.search(ITEM, one))
-    return "，".join(one for one in clauses if _OF_THE_PAPERS.search(one) and not _ONLY_HANDS_IT_IN.fullmatch(one))
+    return "，".join(
+        one for one in clauses if _OF_THE_PAPERS.search(one) and not _ONLY_HANDS_IT_IN.fullmatch(one)
+    )
 
 
 _OF_THE_REQUEST = phrase(
@@ -111,9 +113,14 @@ def _with_its_beginning(said: Said, reason: str) -> str:
     )
 
 
+_SO_MANY = phrase("[那这]?[两三四五六七八九十几0-9]{1,2}[个名位份本]$")
+
+
 def _from_its_clause(words: str, note: str) -> str:
     """志的笔记已补交 has begun within a word."""
     head = _BETWEEN.split(words.partition(note[:A_FEW])[0])[-1] if note[:A_FEW] in words else ""
+    if so_many := _SO_MANY.search(head):
+        return so_many[0] + note
     return (
         head + note if len(head) <= A_FEW and not _IS_NO_PART_OF_IT.search(head) and " " not in head else note
     )

@@ -1,5 +1,7 @@
 """投影仪坏了，跟李强说一声让他看看: what it is about stands before the request, what is wanted behind it; both go out [decision 222]."""
 
+import re
+
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.exactly.relaying import to_him, without_asides
 from bot.language.intents import Intent, Understanding
@@ -63,7 +65,8 @@ def _story_and_wish(said: Said, usual: Understanding) -> tuple[str, str] | None:
     if len(_HAVE_HIM.sub("", found["wanted"])) > A_FEW_WORDS or _STANDS_ALONE.search(wanted):
         return None
     for mark in _marks_of(said, name):
-        story = story.replace(f"{said.plain(mark)}同志", "您").replace(said.plain(mark), "您")
+        its_number = "(?:第?[0-9一二三四五六七八九十]{1,3}党?(?=支部))?"
+        story = re.sub(f"{its_number}{re.escape(said.plain(mark))}(?:同志)?", "您", story)
     asks = "吗" * (bool(found["asks"]) and not _ASKS_BY_ITSELF.search(wanted))
     return name, to_him(f"{story}，{_ASK_HIM.sub('问您', wanted)}{asks}")
 

@@ -41,6 +41,7 @@ class DeedCue(Shade):
     IN_THE_EVENING = "晚上|[今明后]晚"
     GOT_THROUGH_IT = "[学看读听啃](?:完|好|掉)"
     """Of material, as who has missed a study says it."""
+    WHETHER_IT_WAS_HELD = "(?:[开登]|登记)[了过]?(?:没|吗)"
     IS_TO_MAKE_UP = "(?:^|[，。 ]|帮我|麻烦)(?:让|叫|喊|催|提醒|要求)(?!我)[^，。已]{0,16}把[^，。已]{0,14}补[了上完掉]+[吧啊哈。！]*$"
     HAS_JUST_ENDED = "刚刚?(?:[开上搞][完了]|散会?|结束)|^(?:周五)?(?:学习|会)(?:[开搞学]完了|结束了|散了)"
     ENDS_WITH_LEAVE = "^[^不没来到错]*请假。?$"

@@ -76,9 +76,10 @@ def findings(said: Said) -> list[Reading]:
     apart = _AND_ANOTHER.split(said.text)
     if len(apart) > 1 and all(FAULT.search(_fact(said, one)) for one in apart):
         branch = "".join(re.findall(BRANCH, apart[0])[:1])
-        return [
+        each = [
             _finding(said.part(one if re.search(BRANCH, one) else f"{branch}{one}"), said) for one in apart
         ]
+        return _each_as_rated(each, said)
     counted = _as_many_as_announced(said) or _all_alike(said)
     if counted:
         return _each_as_rated(counted, said)

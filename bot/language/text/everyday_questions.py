@@ -14,6 +14,12 @@ _HOW_HIGH = "(?:(?:能[上到]|过)[0-9]{2}分?了?|能拿满分)吗"
 _A_BRANCH = "(?P<branch>第?[0-9一二三四五六七八九十]{1,3}党?支部)"
 
 EVERYDAY: tuple[tuple[Callable[[Person], object], str, str], ...] = (
+    (of_the_organ, "(?:各支部)?(?:书记)?述职(?:完成|完|搞)了?(?:几个|多少)了?", "哪些支部还没述职"),
+    (
+        of_the_organ,
+        "(?:[一二三四]季度)?(?:[督检]查)?整改的?(?:总体|整体)(?:进展|情况)(?:如何|怎么样|咋样)?",
+        "各支部整改情况",
+    ),
     # who came, and who will
     (
         an_officer,

@@ -10,7 +10,7 @@ from bot.language.marking.marks import DAY, EVENT, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-_LACKS = "[没未欠差缺]|不[够足满]|不达标|[逾超过]期|[空挂拖]着|挂零|落下"
+_LACKS = "[没未欠差缺]|不[够足满]|不达标|[逾超过]了?期限?|[空挂拖]着|挂零|落下"
 _OF_MEMBERS = {
     "make_up": "补[学课]?",
     "pledge": "[承践评]诺(?:书|情况|事项)?|先锋创绩",
@@ -22,7 +22,7 @@ _OF_BRANCHES = {
     "dues": "党费",
     "application": "申报|自评",
     "review": "述职(?:报告|测评|评议)?",
-    "item": "整改|问题|销号|[逾超]期",
+    "item": "整改|问题|销号|[逾超]期|过了期限",
 }
 _HOW_IT_STANDS = (
     "学习|时长|时间|次数|小时|数|课|星级|任务|材料|至今|到现在|目前|现在|迟迟|一直|[上那这]一?[次回]|抽查|检查|存在|一[次回]|[还尚仍都也有把份年度得多着过够满完好]"
@@ -37,7 +37,7 @@ _CALLED = phrase(
     f"(?:所有|凡是|那些|{_A_GROUP})?(?P<owed>(?:{_A_WORD}){{1,9}})(?:的{_SO_MANY}(?:{_THEY})?|{_THEY})(?!话|时候)"
 )
 _IS_LACKING = phrase(_LACKS)
-_IS_OVERDUE = phrase("[逾超过]期")
+_IS_OVERDUE = phrase("[逾超过]了?期")
 _IS_OF_SOME = phrase("[已其]经?[^，。]{0,2}$|[组部庭室]的?$|党员里?$")
 
 

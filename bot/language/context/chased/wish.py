@@ -9,6 +9,7 @@ from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, PART, PER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
+SHORTEST = 3
 THEM = "(?:他们|她们|[他她]俩?|[这那](?:些|[几两三]?[个位家])(?:支部|人|同志)?|其(?![他它余实])|本人)(?:的?书记|支部)?"
 BY_A_DAY = phrase(
     f"(?:最[迟晚]|别拖过|不能?超过|务必|[在于])*(?:{DAY}|{PERIOD})+(?:{PART}|{TIME}|下班)*(?:[之以]?[前内])?"
@@ -60,7 +61,12 @@ def wish_in(said: Said, before: Sequence[str], behind: Sequence[str]) -> Wish:
     terms = [found[0] for one in urging for found in BY_A_DAY.finditer(one) if one[found.end() :][:1] != "的"]
     until = last_day(said.part(terms[0]).aside()) if len(terms) == 1 else None
     until = until if until and until >= said.today else None
-    told = [one for one in kept if one and (one not in urging or (not until and BY_A_DAY.search(one)))]
+    told = [
+        one
+        for one in kept
+        if len(said.marks.plain(one)) >= SHORTEST
+        and (one not in urging or (not until and BY_A_DAY.search(one)))
+    ]
     return Wish(_TO_THEM.sub("您", said.marks.plain("，".join(told))), until)
 
 

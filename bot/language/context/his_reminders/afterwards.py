@@ -28,7 +28,7 @@ _DROPS = phrase(
 _KEEPS_ONLY = phrase("只(?:保?留|要)下?(?P<which>.{2,12})")
 _STAYS = phrase("(?:照旧|不[动变]|别动|留着|保留|不用[改动])[啊哈吧]?$")
 _IN_OTHER_WORDS = phrase(
-    f"(?:(?:事情?|事儿|内容|事项)[改换][成为]|点?儿?[改换][成为]?{REMIND_ME})(?P<note>(?!{WHEN}).{{2,}})"
+    f"(?:(?:事情?|事儿|内容|事项)[改换][成为]|点?儿?[改换][成为]?{REMIND_ME}(?!{WHEN})|.{{0,8}}(?:就写|内容写上?))(?P<note>.{{2,}})"
 )
 _IN_ITS_PLACE = phrase(
     f"你?(?:[换改][成为到](?=(?P<it>.)))?(?P<when>{WHEN}+)(?(it)(?:{REMIND_ME})?|{REMIND_ME})(?P<note>.{{2,}})"

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from bot.language.context.his_reminders import moment
 from bot.language.context.his_reminders.moment import APART, WHEN, When
-from bot.language.exactly.reminding import REMIND_ME, hour_of, note_of
+from bot.language.exactly.reminding import REMIND_ME, hour_of, note_of, own_reminder
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, PART, TIME
 from bot.language.marking.said import Said
@@ -30,17 +30,34 @@ class OwnReminder(NamedTuple):
 
 
 def worked_out(said: Said) -> OwnReminder | None:
-    """None where the clause that asks for it says all, or several are wanted."""
+    """None where the clause that asks for it says all, and no other time, or several are wanted."""
     each = moment.clauses(said)
     asking = [
         (at, found)
         for at, one in enumerate(each)
         if (found := _ASKS.fullmatch(one)) and not _IS_NO_NOTE.fullmatch(found["note"])
     ]
-    if len(asking) != 1 or said.asks or moment.wants_one_more(each):
+    if len(asking) != 1 or said.asks:
         return None
     ((at, asks),) = asking
+    if len(each) == 1 or moment.wants_one_more(each):
+        return _of_another_time(said, asks) if len(each) == 1 else None
     return _counted(said, each, at, asks) or _put_right(said, each, at, asks)
+
+
+def _of_another_time(said: Said, asks: re.Match[str]) -> OwnReminder | None:
+    """早上八点半提醒我下午有学习: the afternoon is that of its matter."""
+    before, matter = said.aside().part(f"{asks['before']}提醒我"), said.part(asks["when"] + asks["note"])
+    if (
+        before.time() is None
+        or not re.match(PART, asks["when"])
+        or matter.time()
+        or re.search(REMIND_ME, matter.text)
+    ):
+        return None
+    when = own_reminder(before)
+    at = datetime.combine(when["date"], time.fromisoformat(when["time"]), said.at.tzinfo)
+    return OwnReminder(at, note_of(matter))
 
 
 def _put_right(said: Said, each: Sequence[str], at: int, asks: re.Match[str]) -> OwnReminder | None:
