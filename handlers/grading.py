@@ -18,7 +18,7 @@ from bot.domain.standard import Indicator, Part
 from bot.language.exactly.points_given import BUT, OPEN_PARTS
 from bot.language.intents import Choice, Intent
 from bot.language.marking.problem_cues import ProblemCue
-from bot.language.slots.restating import OFF
+from bot.language.slots.restating import OF_THE_MOST, OFF
 from bot.store.work import Work
 
 routes = Router()
@@ -56,6 +56,8 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
         return Reply(_by_its_share(parts[0], branch.short_name or branch.name))
     if OFF in message.slots:
         points = max(Decimal(0), sum((part.most for part in parts), -points))
+    if OF_THE_MOST in message.slots:
+        points *= sum(part.most for part in parts)
     scores = _scores(indicator.graded, named, points)
     if indicator.graded and not scores:  # whoever may not grade is not asked for more
         permissions.require_grading(message.sender, branch.name, message.today)
@@ -80,7 +82,7 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
         *((("原来", before),) if before and not message.alone else ()),
         *((("说明", note),) if note else ()),
     )
-    slots = {name: value for name, value in message.slots.items() if name != OFF}
+    slots = {name: value for name, value in message.slots.items() if name not in (OFF, OF_THE_MOST)}
     whole = Proposal(
         "检查评分",
         facts,

@@ -1,18 +1,24 @@
 """Messages that what is on record tells: who owes what, his reminders, what he has sent, what he waits for.
 
-The first that knows the message sees the usual answer, and may give another in its place [decision 262, 263, 264, 265].
+The first that knows the message sees the usual answer, and may give another in its place [decision 262, 263, 264, 265, 266].
 """
 
 from collections.abc import Callable
 
 from bot.chat import Reply
-from bot.conversation import his_reminders, sent_before, those_who_owe, waited_for
+from bot.conversation import his_reminders, named_first, sent_before, those_who_owe, waited_for
 from bot.conversation.hearing import MustWrite
 from bot.conversation.router import Message
 from bot.conversation.second_try import or_instead
 from bot.store.work import Work
 
-_LOOKS = (his_reminders.rather, sent_before.rather, waited_for.rather, those_who_owe.rather)
+_LOOKS = (
+    his_reminders.rather,
+    sent_before.rather,
+    waited_for.rather,
+    named_first.rather,
+    those_who_owe.rather,
+)
 
 
 def answered(

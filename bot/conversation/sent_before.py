@@ -12,7 +12,7 @@ from bot.conversation.router import Message
 from bot.conversation.second_try import Instead, Rather, Tried
 from bot.domain.people import COMMITTEE_OFFICES, Office
 from bot.language.context import how_it_went
-from bot.language.context.sent_before import MAY_POINT, Pointed, Sent, asks_whether_it_arrived, pointed_at
+from bot.language.context.sent_before import MAY_POINT, Sent, WordsMeant, asks_whether_it_arrived, pointed_at
 from bot.language.exactly.addressees import THE_SAME, to_these
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
@@ -59,7 +59,7 @@ def _circles(message: Message) -> dict[str, frozenset[str]]:
 
 
 def _instead(
-    message: Message, pointed: Pointed, sent: list[Sent], work: Work, usual: Tried
+    message: Message, pointed: WordsMeant, sent: list[Sent], work: Work, usual: Tried
 ) -> Instead | None:
     """Unless the usual answer has done something, or has those words already."""
     meant = sent[pointed.places[-1]]

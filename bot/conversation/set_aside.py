@@ -17,6 +17,7 @@ from bot.language.context.recalling import GO_ON
 from bot.language.intents import SHOWN_FIRST, Intent, Slots
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.text.likeness import are_alike
 from bot.store.pendings import Beside, Pending
 from bot.store.work import Work
@@ -73,7 +74,8 @@ def make_room(message: Message, work: Work, new: Pending, replaced: Pending | No
         return False
     is_one_more = message.says(Cue.ONE_MORE_OF_ITS_KIND) and not message.says(Cue.PUTS_RIGHT)
     is_another = is_one_more or not (new.shown and _is_the_same(new, replaced))
-    return is_another and keep(message, work, replaced, pushed=replaced.expires_at > message.at)
+    is_wanted = replaced.expires_at > message.at and not message.says(DeedCue.NOT_WHAT_WAS_SHOWN)
+    return is_another and keep(message, work, replaced, pushed=is_wanted)
 
 
 def cards(message: Message, work: Work) -> list[Pending]:

@@ -14,7 +14,7 @@ from bot.conversation.router import Message
 from bot.conversation.second_try import Instead, Rather, Tried
 from bot.language.context import how_it_went
 from bot.language.context.chased import order
-from bot.language.context.chased.wish import Wish
+from bot.language.context.chased.wish import WantedOfThem
 from bot.language.exactly.those_meant import WHO
 from bot.language.intents import Intent, PartSaid, Reading, Slots, Understanding
 from bot.language.marking.said import reading
@@ -70,7 +70,7 @@ def _for_those_who_owe(
 
 
 def _with_his_wish(
-    message: Message, wish: Wish, waited: Sequence[Reading], work: Work, usual: Tried
+    message: Message, wish: WantedOfThem, waited: Sequence[Reading], work: Work, usual: Tried
 ) -> Instead | None:
     shown = _on_its_card(usual, waited)
     if not shown or how_it_went.answers_before_its_card(usual.reply.text):
@@ -82,7 +82,7 @@ def _with_his_wish(
 
 
 def _added(
-    message: Message, wish: Wish, waited: Sequence[Reading], work: Work, usual: Tried
+    message: Message, wish: WantedOfThem, waited: Sequence[Reading], work: Work, usual: Tried
 ) -> Instead | None:
     if usual.wrote or usual.waits != tuple(waited) or not how_it_went.passes_it_over(usual.reply.text):
         return None
@@ -98,6 +98,6 @@ def _anew(message: Message, meant: Sequence[Reading], work: Work) -> Reply:
     return together(message, meant, work)
 
 
-def _with(slots: Slots, wish: Wish) -> Reading:
+def _with(slots: Slots, wish: WantedOfThem) -> Reading:
     """A day in his own words is no term of what is owed."""
     return reading(Intent.NOTIFY, **{**slots, "note": wish.words or None, "until": wish.until})

@@ -41,7 +41,12 @@ def _meant(message: Message, said: Said, work: Work) -> str | None:
     named, others = waited_for.matters_in(said.words), {one for one in said.known() if one != by}
     if meant := [what for what in waiting if what in named]:
         people = {one.person for one in deciders.get(meant[0], ())}
-        is_another = meant[0] != LEAVE and others and others.isdisjoint(people) and "书记" not in said.words
+        is_another = (
+            meant[0] != LEAVE
+            and others
+            and others.isdisjoint(people)
+            and not waited_for.calls_a_secretary(said.words)
+        )
         return meant[0] if len(meant) == 1 and not is_another else None
     if (
         named

@@ -19,6 +19,7 @@ from bot.language.context.replies import has_a_number
 from bot.language.exactly.put_off import NOT_OUT
 from bot.language.intents import SAID, WRITES, Asked, Choice, Intent, Reading, Slots, Values, Waiting
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.slots.nudging import WORDS
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -199,7 +200,8 @@ def _keep(
     replaced = work.pending.put(pending)
     kept = set_aside.make_room(message, work, pending, replaced)
     lost = replaced is not None and replaced.shown and replaced.expires_at > message.at
-    both = _BOTH if kept and shown and not (message.address.chat or message.says(Cue.PUTS_RIGHT)) else ""
+    is_put_right = message.says(Cue.PUTS_RIGHT) or message.says(DeedCue.NOT_WHAT_WAS_SHOWN)
+    both = _BOTH if kept and shown and not (message.address.chat or is_put_right) else ""
     return pending.token, [_replaced(replaced) + both] if replaced is not None and lost else []
 
 

@@ -32,7 +32,7 @@ _AGAIN = phrase(
 _ASKS = phrase(
     "[啥]|什么|怎么(?:[写说讲]|通知)|咋[写说讲]|[念调翻找](?:出来|给我)|给我看|我看[看一下]|[查看]一?下[^，。]*(?:原[话文]|内容)|写的?是?(?:多少|几|没写|在?哪)"
 )
-_HAS_ARRIVED = phrase("[收发送看]到了?[没吗么]")
+_HAS_ARRIVED = phrase("[收发送看带]到了?[没吗么]")
 _IS_NO_ORDER = phrase(
     "：.{4}|[不别甭]用?要?再?发了|撤|取消|改[成到为一]|更正|错了|加一?句|补充|[发送]出去[没了]|(?<!到)了(?:没有?|吗)？?$|提醒我"
 )
@@ -61,7 +61,7 @@ class Sent(NamedTuple):
     is_a_notice: bool
 
 
-class Pointed(NamedTuple):
+class WordsMeant(NamedTuple):
     """Those that he may mean, the newest last, and to whom the newest is to go: nobody else where there is no circle."""
 
     places: list[int]
@@ -69,7 +69,7 @@ class Pointed(NamedTuple):
     only_asks: bool
 
 
-def pointed_at(said: Said, sent: Sequence[Sent], whose: dict[str, frozenset[str]]) -> Pointed | None:
+def pointed_at(said: Said, sent: Sequence[Sent], whose: dict[str, frozenset[str]]) -> WordsMeant | None:
     """None unless he calls it a message, or has words of it.
 
     Args:
@@ -105,7 +105,7 @@ def pointed_at(said: Said, sent: Sequence[Sent], whose: dict[str, frozenset[str]
         places = notices
     place = next((at for at, way in _BY_PLACE.items() if way.search(words) and at < len(places)), None)
     places = places if place is None else [places[place]]
-    return Pointed(places, [] if only_asks else _those_it_is_for(rest, said), only_asks)
+    return WordsMeant(places, [] if only_asks else _those_it_is_for(rest, said), only_asks)
 
 
 def asks_whether_it_arrived(words: str) -> bool:

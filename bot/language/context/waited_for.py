@@ -52,3 +52,8 @@ _WANTS_A_DECISION = phrase(f"催|动静|回音|{_DECIDES}")
 
 def wants_a_decision(words: str) -> bool:
     return _WANTS_A_DECISION.search(words) is not None
+
+
+def calls_a_secretary(words: str) -> bool:
+    """许书记 and 书记 may have been taken for that of a branch."""
+    return "书记" in words

@@ -14,15 +14,15 @@ from bot.language.marking.marks import BRANCH, DAY, NUMBER
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.findings import which_branch
-from bot.language.slots.restating import OFF
+from bot.language.slots.restating import OF_THE_MOST, OFF
 from bot.language.slots.terms import term_apart
 
 OPEN_PARTS, BUT = "open_parts", "but"
 """其他都满分: what the grade is about, and the slot with the parts that have a figure of their own."""
 
-MAY_GIVE_POINTS = phrase("[0-9满半一两零得扣]分|%|[扣给成][0-9]|[0-9][.][0-9]")
+MAY_GIVE_POINTS = phrase("[0-9满半一两零得扣给]分|[给扣]一半|%|[扣给成][0-9]|[0-9][.][0-9]")
 _GIVEN = phrase(
-    f"(?P<full>满分|不扣分)|(?P<none>不[得给]分)|(?:扣掉?个?|少[给打]|减[掉去]?)(?P<off>{NUMBER}|半)分?(?![的了])|(?P<share>{NUMBER})%"
+    f"(?P<full>满分|不扣分)|(?P<none>不[得给]分)|(?P<half>[给扣](?:一|{NUMBER})半(?:的?分)?)|(?:扣掉?个?|少[给打]|减[掉去]?)(?P<off>{NUMBER}|半)分?(?![的了])|(?P<share>{NUMBER})%"
     f"|(?P<points>{NUMBER}|半(?=分))(?:分(?![钟之别数析半])|(?<![ 缺少差漏有].)(?:(?=$|[，。；吧])|(?= [^0-9次个条本份人])))"
 )
 _ONLY_TOLD = phrase(
@@ -175,6 +175,8 @@ def readings_of(rows: list[SheetRow]) -> list[Reading]:
 def _score(said: Said, given: re.Match[str]) -> dict[str, object]:
     if given["full"] or given["none"]:
         return {"points": 0.0, OFF: bool(given["full"]) or None}
+    if given["half"]:
+        return {"points": _HALF, OF_THE_MOST: True}
     figure = given["off"] or given["share"] or given["points"]
     points = _HALF if figure == "半" else float(said.marks.value(figure))
     return {"points": points, OFF: bool(given["off"]) or None}

@@ -42,6 +42,8 @@ class DeedCue(Shade):
     GOT_THROUGH_IT = "[学看读听啃](?:完|好|掉)"
     """Of material, as who has missed a study says it."""
     WHETHER_IT_WAS_HELD = "(?:[开登]|登记)[了过]?(?:没|吗)"
+    NOT_WHAT_WAS_SHOWN = "^(?:[哦啊哎唉]+[，。 ]?)?(?:不是(?![吧吗啊，。 ]|说)|不对[，。 ]|我(?:是说|说的是|的意思是)|你(?:[弄搞听]|理解)错了)"
+    """不是整改，我是说催李婧补学: he does not want the card that is before him."""
     IS_TO_MAKE_UP = "(?:^|[，。 ]|帮我|麻烦)(?:让|叫|喊|催|提醒|要求)(?!我)[^，。已]{0,16}把[^，。已]{0,14}补[了上完掉]+[吧啊哈。！]*$"
     HAS_JUST_ENDED = "刚刚?(?:[开上搞][完了]|散会?|结束)|^(?:周五)?(?:学习|会)(?:[开搞学]完了|结束了|散了)"
     ENDS_WITH_LEAVE = "^[^不没来到错]*请假。?$"

@@ -149,6 +149,7 @@ class Directory:
                     if people and (
                         self._is_meant(text, at, words, people, (named, speaker.branch))
                         or (speaker.roles and _stands_out(text, at, words))
+                        or (speaker.roles and self._is_in_a_row(text, at, at + length))
                     ):
                         said = self._said(words, (named, speaker.branch))
                         pieces += (text[done:at], marks.put(MarkKind.NAME, said, words))
@@ -185,6 +186,11 @@ class Directory:
         return own or (
             len(words) > 2 and (words[0] not in _NOT_A_NAME or BOUNDARY.search(text[:at]) is not None)
         )
+
+    def _is_in_a_row(self, text: str, start: int, end: int) -> bool:
+        """潘斌、雷震, of who has to do with all branches."""
+        is_joined = text.endswith(_AND, 0, start) or text.startswith(_AND, end)
+        return is_joined and self._is_beside_another(text, start, end)
 
     def _is_beside_another(self, text: str, start: int, end: int) -> bool:
         before, behind = start - text.endswith(_AND, 0, start), end + text.startswith(_AND, end)

@@ -43,6 +43,8 @@ def new_number(said: Said, known: object, least: int = 0, most: int = 1000) -> f
 
 OFF = "off"
 """The slot of points that are taken off the most that there is."""
+OF_THE_MOST = "of_the_most"
+"""The slot of points that are a share of it."""
 _TAKEN_OFF = phrase(f"(?<![再多少])扣个?({NUMBER}|半)分?[吧啊。]*$|满分[吧啊。]*$")
 
 

@@ -94,7 +94,7 @@ _WHY = phrase("(?:^|(?<=[，。 ]))[^，。]{0,4}(?:问我|等着|要汇总|年�
 
 A_FEW_MORE = 6
 _TO_ALL = phrase(
-    f"(?:{_LEADS})*(?:(?:催|提醒|督促)[^，。{NAME[1:-1]}{BRANCH[1:-1]}]{{0,2}}(?:{_THEM}|[，。 ]))"
+    f"(?>(?:{_LEADS}){{0,6}})(?:(?:催|提醒|督促)[^，。{NAME[1:-1]}{BRANCH[1:-1]}]{{0,2}}(?:{_THEM}|[，。 ]))"
 )
 _NAMES_SOMETHING = phrase(f"{NAME}|{BRANCH}|{EVENT}|{ITEM}|{TIME}")
 _URGES_LATER = phrase(f"(?:{DAY}|{PERIOD}|{PART}|回头|过.天|等等)[再你帮我]*(?:催|提醒|督促)")

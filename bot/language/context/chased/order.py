@@ -4,8 +4,8 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from bot.language.context.chased.who import Owing, those_who_owe
-from bot.language.context.chased.wish import THEM, Wish, wish_in, wish_to_a_card
+from bot.language.context.chased.who import CalledOwing, those_who_owe
+from bot.language.context.chased.wish import THEM, WantedOfThem, wish_in, wish_to_a_card
 from bot.language.intents import Slots
 from bot.language.marking.marks import BRANCH, DAY, ITEM, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
@@ -40,7 +40,7 @@ _IS_ANOTHER_MATTER = phrase(
 class Chase(NamedTuple):
     """There are `reminders` only where those meant are called by what they owe: the words, and the slots."""
 
-    wish: Wish
+    wish: WantedOfThem
     reminders: Sequence[tuple[str, Slots]] = ()
 
 
@@ -48,7 +48,7 @@ def chase_in(said: Said) -> Chase | None:
     """None where it orders no reminder for now, or something else besides."""
     if len(said.words) > LONGEST or said.has(_IS_NO_ORDER):
         return None
-    said = _spelt_out(said)
+    said = spelt_out(said)
     for each in _side_by_side(said.text, those_who_owe(said)):
         if (around := _around(said.text[: each[0].begins], said.text[each[-1].ends :])) is not None:
             wish = _wish(said, *around)
@@ -67,9 +67,9 @@ _NOT_THAT = phrase("^不是[^，。]{2,12}[，。 ]+")
 _IS_OF_THE_CARD = phrase(f"确认|取消|算了|改[成到为]|名单|[加去减删]掉?上?(?:{NAME}|{BRANCH})|{ITEM}")
 
 
-def added_to_a_card(said: Said) -> Wish | None:
+def added_to_a_card(said: Said) -> WantedOfThem | None:
     """让他们写份心得, while the reminder waits for its yes."""
-    said = _spelt_out(said)
+    said = spelt_out(said)
     text = _NOT_THAT.sub("", said.text)
     clauses = _clauses(text)
     if said.has(_IS_NO_ORDER) or _IS_OF_THE_CARD.search(text) or any(map(_IS_ANOTHER_MATTER.search, clauses)):
@@ -77,7 +77,17 @@ def added_to_a_card(said: Said) -> Wish | None:
     return wish_to_a_card(said, clauses)
 
 
-def _spelt_out(said: Said) -> Said:
+def is_for_now(said: Said) -> bool:
+    return not said.has(_IS_NO_ORDER)
+
+
+def clauses_without_orders(text: str) -> list[str] | None:
+    """None where one of them is another matter."""
+    each = [one for one in _clauses(text) if not _ONLY_THE_ORDER.fullmatch(one)]
+    return None if any(map(_IS_ANOTHER_MATTER.search, each)) else each
+
+
+def spelt_out(said: Said) -> Said:
     """Numbers and offices are words here: 催一遍, 没开会的组长."""
 
     def words(mark: re.Match[str]) -> str:
@@ -93,9 +103,9 @@ _OFFICES = frozenset({"书记", "支部书记", "组长", "小组长", "党小�
 _AND = phrase("[和、跟及与]|，?(?:还有|以及)")
 
 
-def _side_by_side(text: str, found: Sequence[Owing]) -> list[list[Owing]]:
+def _side_by_side(text: str, found: Sequence[CalledOwing]) -> list[list[CalledOwing]]:
     """没补学的和没交承诺的"""
-    runs: list[list[Owing]] = []
+    runs: list[list[CalledOwing]] = []
     for one in found:
         if runs and _AND.fullmatch(text, runs[-1][-1].ends, one.begins):
             runs[-1].append(one)
@@ -129,8 +139,6 @@ _NOT_FOR_THEM = phrase(
 )
 
 
-def _wish(said: Said, before: str, behind: str) -> Wish | None:
-    told = (before, _NOT_FOR_THEM.sub("", behind))
-    both = [[one for one in _clauses(text) if not _ONLY_THE_ORDER.fullmatch(one)] for text in told]
-    is_more = any(_IS_ANOTHER_MATTER.search(one) for clauses in both for one in clauses)
-    return None if is_more else wish_in(said, *both)
+def _wish(said: Said, before: str, behind: str) -> WantedOfThem | None:
+    first, then = clauses_without_orders(before), clauses_without_orders(_NOT_FOR_THEM.sub("", behind))
+    return None if first is None or then is None else wish_in(said, first, then)

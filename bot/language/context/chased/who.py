@@ -41,7 +41,7 @@ _IS_OVERDUE = phrase("[逾超过]了?期")
 _IS_OF_SOME = phrase("[已其]经?[^，。]{0,2}$|[组部庭室]的?$|党员里?$")
 
 
-class Owing(NamedTuple):
+class CalledOwing(NamedTuple):
     """Where they are called so in the marked text, and the slots of the reminder that is for them."""
 
     begins: int
@@ -49,14 +49,14 @@ class Owing(NamedTuple):
     reminder: Slots
 
 
-def those_who_owe(said: Said) -> list[Owing]:
+def those_who_owe(said: Said) -> list[CalledOwing]:
     """What 没交的 have not handed in, the rest of the message may tell."""
     found = (
         (one, _reminder(said.part(one["owed"]), said))
         for one in _CALLED.finditer(said.text)
         if _IS_LACKING.search(one["owed"]) and not _IS_OF_SOME.search(said.text[: one.start()])
     )
-    return [Owing(one.start(), one.end(), reminder) for one, reminder in found if reminder]
+    return [CalledOwing(one.start(), one.end(), reminder) for one, reminder in found if reminder]
 
 
 _DUTY = {what: phrase(words) for what, words in (_OF_MEMBERS | _OF_BRANCHES).items()}

@@ -41,22 +41,18 @@ _THIS_WORD = phrase("这[句个]?话")
 _TO_THEM = phrase("[他她]们|[他她]俩")
 
 
-class Wish(NamedTuple):
+class WantedOfThem(NamedTuple):
     """The `words` that go out with the reminder, and the day by which it is to be done."""
 
     words: str
     until: date | None
 
 
-def wish_in(said: Said, before: Sequence[str], behind: Sequence[str]) -> Wish:
+def wish_in(said: Said, before: Sequence[str], behind: Sequence[str]) -> WantedOfThem:
     """Of marked clauses. What stands before the order mostly says why he gives it; what follows is mostly for them."""
     is_quoted = said.has(_THIS_WORD)
     kept = [_as_said_to_them(one) for one in before if is_quoted or _is_for_them(said.part(one))]
-    is_aside = False
-    for clause in behind:
-        part = said.part(clause)
-        is_aside = not _is_for_them(part) and (is_aside or _is_for_us(part) or part.has(_IS_BESIDE_IT))
-        kept += [] if is_aside else [_as_said_to_them(clause)]
+    kept += those_for_them(said, behind)
     urging = [one for one in kept if _only_urges(said, one)]
     terms = [found[0] for one in urging for found in BY_A_DAY.finditer(one) if one[found.end() :][:1] != "的"]
     until = last_day(said.part(terms[0]).aside()) if len(terms) == 1 else None
@@ -67,10 +63,24 @@ def wish_in(said: Said, before: Sequence[str], behind: Sequence[str]) -> Wish:
         if len(said.marks.plain(one)) >= SHORTEST
         and (one not in urging or (not until and BY_A_DAY.search(one)))
     ]
-    return Wish(_TO_THEM.sub("您", said.marks.plain("，".join(told))), until)
+    return WantedOfThem(_TO_THEM.sub("您", said.marks.plain("，".join(told))), until)
 
 
-def wish_to_a_card(said: Said, clauses: Sequence[str]) -> Wish | None:
+def those_for_them(said: Said, behind: Sequence[str]) -> list[str]:
+    """What follows a remark to us is one too, unless it is plainly for them."""
+    kept, is_aside = [], False
+    for clause in behind:
+        part = said.part(clause)
+        is_aside = not _is_for_them(part) and (is_aside or is_beside_the_matter(part))
+        kept += [] if is_aside else [_as_said_to_them(clause)]
+    return kept
+
+
+def is_beside_the_matter(clause: Said) -> bool:
+    return _is_for_us(clause) or clause.has(_IS_BESIDE_IT)
+
+
+def wish_to_a_card(said: Said, clauses: Sequence[str]) -> WantedOfThem | None:
     """None unless it is plainly for those who are to be reminded."""
     is_theirs = any(_is_for_them(said.part(one)) for one in clauses)
     wish = wish_in(said, (), clauses) if is_theirs else None

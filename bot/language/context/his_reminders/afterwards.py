@@ -40,7 +40,7 @@ _ASKS = phrase("几点|哪|什么|啥时|怎么|[了过][吗没]|有没有|是�
 _IS_A_DEED = phrase("请个?假|销假|签个?到|转告|(?<![到的])通知|告诉")
 
 
-class Changed(NamedTuple):
+class ReminderChange(NamedTuple):
     """The places of those that are meant; what stands `instead` of the one, nothing where they are dropped.
 
     No place: he wants one dropped, and calls it as none of them is called.
@@ -50,7 +50,7 @@ class Changed(NamedTuple):
     instead: OwnReminder | None
 
 
-def changed(said: Said, standing: Sequence[OwnReminder], *, is_in_hand: bool) -> Changed | None:
+def changed(said: Said, standing: Sequence[OwnReminder], *, is_in_hand: bool) -> ReminderChange | None:
     """The last of them `is_in_hand` where it has just been shown. Else he must say which, or that it is a reminder."""
     is_said = SPEAKS_OF_ONE.search(said.words) is not None
     each = [one for one in moment.clauses(said) if not _STAYS.search(one) or _POINTS.match(one) is None]
@@ -59,7 +59,7 @@ def changed(said: Said, standing: Sequence[OwnReminder], *, is_in_hand: bool) ->
     if kept := next(filter(None, map(_KEEPS_ONLY.fullmatch, each)), None):
         stay = which.called(said.part(kept["which"]), "", standing) if is_in_hand else None
         gone = [one for one in range(len(standing)) if stay and one not in stay]
-        return Changed(gone, None) if gone else None
+        return ReminderChange(gone, None) if gone else None
     places, rest, is_by_its_words = _those_meant(said, each, standing)
     if places is None and (is_in_hand or (is_said and len(standing) == 1 and rest != each)):
         places = [len(standing) - 1]
@@ -69,15 +69,17 @@ def changed(said: Said, standing: Sequence[OwnReminder], *, is_in_hand: bool) ->
         return None
     is_dropped = any(map(_DROPS.fullmatch, rest))
     if not places:
-        return Changed([], None) if is_dropped and len(standing) > 1 else None
+        return ReminderChange([], None) if is_dropped and len(standing) > 1 else None
     instead = _instead(said, rest, standing[places[0]], is_named=rest != each, is_dropped=is_dropped)
     if instead is not None:
-        return Changed(places, instead) if len(places) == 1 and instead != standing[places[0]] else None
+        return (
+            ReminderChange(places, instead) if len(places) == 1 and instead != standing[places[0]] else None
+        )
     is_all = not any(_WANTS_ANOTHER.search(one) for one in rest if not _DROPS.fullmatch(one))
     is_of_it = rest != each or any(
         one["no_more"] or "当我" in one[0] for one in map(_DROPS.fullmatch, rest) if one
     )
-    return Changed(places, None) if is_dropped and is_all and is_of_it else None
+    return ReminderChange(places, None) if is_dropped and is_all and is_of_it else None
 
 
 def _those_meant(
@@ -113,7 +115,7 @@ def _instead(
         elif other := _IN_ITS_PLACE.fullmatch(clause):
             if not (is_named and (is_dropped or _REPLACES.search(said.words))):
                 return None
-            at = moment.When(None, said.aside().part(other["when"])).instead_of(was.at)
+            at = moment.OnlyWhen(None, said.aside().part(other["when"])).instead_of(was.at)
             note = note_of(said.part(other["note"]))
             now = OwnReminder(at, was.note if note in was.note else note)
         else:

@@ -6,7 +6,7 @@ from datetime import date, datetime, time
 from typing import NamedTuple
 
 from bot.language.context.his_reminders import moment
-from bot.language.context.his_reminders.moment import APART, WHEN, When
+from bot.language.context.his_reminders.moment import APART, WHEN, OnlyWhen
 from bot.language.exactly.reminding import REMIND_ME, hour_of, note_of, own_reminder
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, PART, TIME
@@ -65,7 +65,7 @@ def _put_right(said: Said, each: Sequence[str], at: int, asks: re.Match[str]) ->
     own = said.aside().part((first[0] if first else "") + asks["when"])
     so_far, is_changed, has_objected, note = None, False, False, [asks["note"]]
     for place, clause in enumerate(each):
-        when = (When(None, own) if own.text else None) if place == at else moment.only_when(said, clause)
+        when = (OnlyWhen(None, own) if own.text else None) if place == at else moment.only_when(said, clause)
         if when is None and place != at:
             has_objected = has_objected or (so_far is not None and moment.objects(clause))
         elif when and so_far is None and when.apart is None:

@@ -52,7 +52,7 @@ def clauses(said: Said) -> list[str]:
 
 
 @dataclass(frozen=True, slots=True)
-class When:
+class OnlyWhen:
     """So far `apart` from what was before, then on the day and at the hour that are `named`."""
 
     apart: timedelta | None
@@ -97,7 +97,7 @@ def stays(clause: str) -> bool:
     return re.fullmatch(_AS_IT_WAS, clause) is not None
 
 
-def only_when(said: Said, clause: str) -> When | None:
+def only_when(said: Said, clause: str) -> OnlyWhen | None:
     """None where it says anything else: then its days and hours are those of a reason."""
     found = _ONLY_WHEN.fullmatch(clause)
     if found is None or _NOT_THAT.match(clause) or len({*map(said.marks.plain, re.findall(DAY, clause))}) > 1:
@@ -105,7 +105,7 @@ def only_when(said: Said, clause: str) -> When | None:
     apart = how_far(said, found)
     if apart is None and not found["when"]:
         return None
-    return When(apart, said.aside().part(found["when"]), _IS_RATHER.search(clause) is not None)
+    return OnlyWhen(apart, said.aside().part(found["when"]), _IS_RATHER.search(clause) is not None)
 
 
 def how_far(said: Said, found: re.Match[str]) -> timedelta | None:
