@@ -186,12 +186,16 @@ def think_again(message: Message, work: Work) -> Reply | Proposal:
 
 
 @routes.on(Intent.NOTIFY, title="催批请假", about="leave")
-def hurry(message: Message, work: Work) -> Reply:
+def hurry(message: Message, work: Work) -> Reply | Proposal:
     """老陈怎么还不批，你催一下: once a day the request is put before him again."""
-    done = leave_requests.hurry(work, message.sender, message.at, others_named(message))
+    is_shown = SHOWN_FIRST in message.slots and not message.confirmed
+    with work.savepoint(keep=not is_shown):
+        done = leave_requests.hurry(work, message.sender, message.at, others_named(message))
     if done is None:
         return Reply("您没有等着批的请假。", aside=wording.IN_PRIVATE)
     approver, told = done
+    if is_shown and told:
+        return Proposal("催批请假", (("提醒", approver.name),), message.slots, correctable=False)
     again = "已再次提醒" if told else "今天已经提醒过"
     return Reply(
         f"{again}{wording.comrade(approver)}批您的请假，批了会告诉您。急的话请直接找他。", aside=_in_private()

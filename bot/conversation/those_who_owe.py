@@ -17,6 +17,7 @@ from bot.language.context.chased import order
 from bot.language.context.chased.wish import WantedOfThem
 from bot.language.exactly.those_meant import WHO
 from bot.language.intents import Intent, PartSaid, Reading, Slots, Understanding
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.said import reading
 from bot.language.slots.nudging import ONLY, WORDS
 from bot.store.work import Work
@@ -65,7 +66,8 @@ def _for_those_who_owe(
     meant = [_with(one, chase.wish) for one in (as_read if is_it else (one for _, one in chase.reminders))]
     if is_it and (meant == list(shown) or not any(chase.wish)):
         return None
-    words = f"提醒{'和'.join(called for called, _ in chase.reminders)}"
+    rather = "我是说" * message.says(DeedCue.NOT_WHAT_WAS_SHOWN)
+    words = f"{rather}提醒{'和'.join(called for called, _ in chase.reminders)}"
     return partial(together, message.about(PartSaid(words, Understanding(tuple(meant)))), meant, work)
 
 

@@ -9,7 +9,7 @@ from bot.conversation.handling import together
 from bot.conversation.router import Message
 from bot.conversation.second_try import Instead, Rather, Tried
 from bot.language.context import how_it_went, waited_for
-from bot.language.intents import Intent, PartSaid, Reading, Understanding
+from bot.language.intents import SHOWN_FIRST, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.items import as_items
 from bot.language.marking.marks import ITEM
 from bot.language.marking.said import Said, reading
@@ -78,7 +78,7 @@ def _instead(message: Message, what: str, work: Work, usual: Tried) -> Instead |
         or not all(_misses_it(one, what) for one in shown)
     ):
         return None
-    meant = reading(Intent.NOTIFY, what=what)
+    meant = reading(Intent.NOTIFY, what=what, **{SHOWN_FIRST: what == LEAVE or None})
     return partial(together, message.about(PartSaid("催一下", Understanding((meant,)))), [meant], work)
 
 

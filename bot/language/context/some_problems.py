@@ -28,9 +28,12 @@ _EVERY_ONE = phrase(
     "^(?P<every>都|这(?P<so_many>[两三四五六几])[条个项](?:问题)?都?|(?P<rest>剩下|其[余他它])的?(?:.[条个项])?(?:问题)?都?(?!申请|.*[批签]))"
     "(?=交给|[让由].{2,5}负责|申请延期|(?(rest)给|(?!)))"
 )
+_ALL_THAT_ARE_OPEN = phrase(
+    "^把?(?P<every>还?没[改弄做][完好]的|剩下的?)(?P<so_many>几)?(?:[条个项]|问题)?(?:都|全部?)(?=延|申请延)"
+)
 _BY_ITS_MATTER = phrase("(?P<named>[^，。 ]{2,6}那[条个])(?=先?签)")
 _MAY_BE = phrase(
-    "^都|^剩下|^其|^这.[条个项]|除|外|就[差剩]|[到至~-].{1,3}号|[前头后]面?.[条个项]|第一个|那[条个]|，.{1,6}号(?:先|再|还没|不)|号先?不"
+    "^都|^剩下|[完好]的[都全]|^其|^这.[条个项]|除|外|就[差剩]|[到至~-].{1,3}号|[前头后]面?.[条个项]|第一个|那[条个]|，.{1,6}号(?:先|再|还没|不)|号先?不"
 )
 
 
@@ -83,7 +86,7 @@ def selection(words: str) -> Picked | None:
         return None
     if (behind := _BUT_BEHIND.search(words)) and (all_of := _ALL.search(words, 0, behind.start())):
         return Picked(words[: all_of.start()], words[all_of.end() : behind.start()], behind, but=True)
-    for pattern in (*_BUT, _FROM_TO, _BY_PLACE, _BY_ITS_MATTER, _EVERY_ONE):
+    for pattern in (*_BUT, _FROM_TO, _BY_PLACE, _BY_ITS_MATTER, _ALL_THAT_ARE_OPEN, _EVERY_ONE):
         if found := pattern.search(words):
             return Picked(words[: found.start()], words[found.end() :], found, but=pattern in _BUT)
     return None

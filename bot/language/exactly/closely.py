@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from bot.domain.activity import Event
 from bot.domain.people import Person
 from bot.language.choice.offering import shall_i
+from bot.language.exactly.all_but import MAY_SPARE_SOME, to_all_but
 from bot.language.exactly.arrived import of_notices, whether_it_arrived
 from bot.language.exactly.as_dictated import as_dictated
 from bot.language.exactly.as_ordered import as_ordered
@@ -125,6 +126,7 @@ class Closely:
         found = (of_nothing_kept(self.whole(text), found) if may_be_of_nothing_kept(text) else None) or found
         found = (told_to_a_row(self.marked(text), found) if MAY_TELL.search(text) else None) or found
         found = (told_anywhere(self.marked(text), found) if MAY_NAME_THEM.search(text) else None) or found
+        found = (to_all_but(self.marked(text)) if MAY_SPARE_SOME.search(text) else None) or found
         if any(WORDS in one.slots for one in found.readings):
             return replace(as_dictated(text, found), stands="", turned=False, left_out="")
         if MAY_BE_FOR_OTHERS.search(text) and (theirs := not_his_own(self.whole(text), found)) != found:

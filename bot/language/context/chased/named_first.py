@@ -4,7 +4,7 @@ import re
 from typing import NamedTuple
 
 from bot.language.context.chased import order
-from bot.language.context.chased.wish import is_beside_the_matter, those_for_them
+from bot.language.context.chased.wish import SHORTEST, is_beside_the_matter, those_for_them
 from bot.language.marking.marks import ITEM, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -12,7 +12,7 @@ from bot.language.phrase import phrase
 _SO_MANY = "[两二三四五几](?:个人?|位|人|名)|[俩仨]人?"
 _THEM = f"(?>[他她](?:们(?:{_SO_MANY})?|[俩两二]人?)|(?:[这那]|以上|上述)(?:{_SO_MANY}|些人)|[两二三四](?:位|人|个人))(?:同志|书记|组长|本人|年轻人)?都?"
 MAY_BE_THEM = phrase(_THEM)
-_ONCE = "(?:一?[下声]|一[遍次句]|催)?"
+_ONCE = "(?:一?声|一下|下(?![班午周个月])|一[遍次句]|催)?"
 _PLEASE = (
     "(?:[请你您都也就再先那烦]|麻烦|辛苦|[帮替给代]我|帮个?忙|挨个儿?|分别|记得|私下|单独|顺便|发个?消息)*"
 )
@@ -24,6 +24,7 @@ _THEY = phrase(
     f"(?:^|(?<=[，。]))(?:我看|那个)?(?>(?:{NAME}(?:同志|啊)?(?:[、和跟与同及， ]|还有)?){{2,}})(?:他们|(?:{_SO_MANY})(?:同志|书记|组长)?)?，?(?=的|[还都]|尚未|一直|[没未]|[交写报留填]上?来?的)"
 )
 _IS_NOT_FOR_THEM = phrase("^(?:不[要用]|别)[^，]{0,2}(?:群|说是我|让别人)|^发完")
+_ONLY_NAMES = phrase(f"(?:那个|{NAME}|[、和跟，。 ]|还有)*")
 _LEADS_TO_IT = phrase("(?<=[，。 ])(?:快|赶紧|把这个?[^，。]{1,3})$")
 _IS_NO_REQUEST = phrase("^(?:请|最[晚迟])|截止$")
 _IS_ANOTHER_MATTER = phrase(
@@ -57,18 +58,19 @@ def word_to_them(said: Said) -> ToThem | None:
         or story.has(_IS_ANOTHER_MATTER)
     ):
         return None
-    wish = "，".join(
-        one for one in those_for_them(said, behind) if one[1:] and not _IS_NOT_FOR_THEM.search(one)
-    )
+    is_dictated = bool(behind) and said.text.startswith(behind[0], found.end())
+    wanted = [*behind[:is_dictated], *those_for_them(said, behind[is_dictated:])]
+    wish = "，".join(one for one in wanted if one[1:] and not _IS_NOT_FOR_THEM.search(one))
     if (found["urges"] or (found["has"] and wish)) and not _IS_NO_REQUEST.search(wish):
         wish = f"请{wish or '抓紧'}"
-    return ToThem(
-        names, story.words, said.marks.plain("，".join(filter(None, [*_as_told_to_them(story), wish])))
-    )
+    words = said.marks.plain("，".join(filter(None, [*_as_told_to_them(story), wish])))
+    return ToThem(names, story.words, words) if len(words) >= SHORTEST else None
 
 
 def _as_told_to_them(story: Said) -> list[str]:
     """What follows their bare names is the matter, whatever it is."""
+    if _ONLY_NAMES.fullmatch(story.text):
+        return []
     each = [one.strip() for one in re.split("[，。；！]", _THEY.sub("您", story.text)) if one.strip()]
     return [
         one

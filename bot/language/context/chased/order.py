@@ -16,7 +16,7 @@ MAY_CHASE = phrase(
     "催|提醒|提个醒|督促|通知|告诉|敲|喊|[让叫请要问]求?[他她其]|[跟和给对同][^，。]{2,22}[说讲发打]"
 )
 _PLEASE = "(?:[请你您都也就再先快那]|麻烦|辛苦|劳驾|[帮替给代]我|帮个?忙|赶紧|好好|挨个儿?|分别|统一|逐[一个]|顺便|一[起并]|直接|统统|诶|对了|给|把)*"
-_ONCE = "(?:一?[下声哈]子?|一[遍次轮回波道]|催|督促|提醒)*"
+_ONCE = "(?:一[下声哈]子?|下(?![班午周个月])|[声哈]|一[遍次轮回波道]|催|督促|提醒)*"
 _URGE = f"(?:催一催|催[促办]?|提醒(?!我)|督促|通知|告诉|敲打|喊(?=一?[下声])|问问(?=他)){_ONCE}"
 _SAY = "(?:[说讲](?:清楚|明白|一?[下声])?|提个醒|发(?:个|一?条)?(?:提醒|通知|消息|信息)|发一下|打个?招呼)"
 _END = "(?:[吧哈啊呀呗哦嘛噻咯]|好不好)*"
@@ -139,6 +139,12 @@ _NOT_FOR_THEM = phrase(
 )
 
 
+_GIVES_A_PROBLEM = phrase(f"{DAY}交?给{NAME}")
+"""1号给王芳: its number may have been taken for a day."""
+
+
 def _wish(said: Said, before: str, behind: str) -> WantedOfThem | None:
     first, then = clauses_without_orders(before), clauses_without_orders(_NOT_FOR_THEM.sub("", behind))
+    if first and any(map(_GIVES_A_PROBLEM.fullmatch, first)):
+        return None
     return None if first is None or then is None else wish_in(said, first, then)
