@@ -30,7 +30,16 @@ def rather(message: Message, typed: str, work: Work) -> Rather | None:
     meant = _changed(message, typed, work) if is_said or afterwards.MAY_CHANGE_ONE.search(typed) else None
     if meant is None and is_said and (new := worked_out(_marked(message, typed))):
         meant = _to_be_set(new)
-    return partial(_instead, message, meant, work) if meant else None
+    if meant is None:
+        return None
+    is_sure = is_said or bool(waiting.on_its_card(message, work)) or _is_in_hand(message, work)
+    return partial(_instead if is_sure else _rather_than_nothing, message, meant, work)
+
+
+def _rather_than_nothing(message: Message, meant: Reading, work: Work, usual: Tried) -> Instead | None:
+    """公开栏那个延到下周五 may be of the problem that his reminder is of."""
+    has_made_something = usual.wrote or how_it_went.is_a_card(usual.reply.text)
+    return None if has_made_something else _instead(message, meant, work, usual)
 
 
 def _marked(message: Message, typed: str) -> Said:

@@ -20,8 +20,8 @@ _WORDS = "通知|消息|短信|留言|原[话文]|话"
 _TOLD = "[说讲发]|通知|转告|交代|[捎带]"
 MAY_POINT = phrase(f"{_WORDS}|一样|那[条句段]|重发|再发|补发|(?:{_THEN}).*(?:{_TOLD}|条)")
 _CALLS_IT_WORDS = phrase(
-    f"(?:[的那这个条句段份]|{_THEN})(?:通知|消息|短信|留言)|[那这]一?[句段]|[的那]话(?![，就])|原[话文]|(?:{_THEN})[^，。]{{0,12}}(?:{_TOLD})[^，。]{{0,10}}(?:的|那[条个]|啥|什么)"
-    f"|(?:{_THEN})[^，。]{{0,8}}(?:通知|[一二两三那]条)|[^，。再就请我你也都]{{2}}通知(?=[再在重也给，。 的里上]|$)|(?:内容|话)[跟和]?(?:{_THEN})一样|(?:消息|通知)，[再重]"
+    f"(?:[的那这条句段份]|[那这一二三]个|{_THEN})(?:通知|消息|短信|留言)|[那这]一?[句段]|[的那]话(?![，就])|原[话文]|(?:{_THEN})[^，。]{{0,12}}(?:{_TOLD})[^，。]{{0,10}}(?:的|那[条个]|啥|什么)"
+    f"|(?:{_THEN})[^，。]{{0,8}}(?:通知|[一二两三那]条)|[^，。再就请我你也都个]{{2}}通知(?=[再在重也给，。 的里上]|$)|(?:内容|话)[跟和]?(?:{_THEN})一样|(?:消息|通知)，[再重]"
 )
 _CALLS_IT_THAT = phrase("那一?[条个]")
 _SENDS = "[发推捎转抄]|[说讲](?=一[遍次下声回])|通知|提醒|转告"
@@ -36,6 +36,12 @@ _HAS_ARRIVED = phrase("[收发送看带]到了?[没吗么]")
 _IS_NO_ORDER = phrase(
     "：.{4}|[不别甭]用?要?再?发了|撤|取消|改[成到为一]|更正|错了|加一?句|补充|[发送]出去[没了]|(?<!到)了(?:没有?|吗)？?$|提醒我"
 )
+_IS_NOT_HIS = phrase(
+    "(?:机关党委|上级|上面|院里|书记|检查组)(?:[发下来]+)?的(?:通知|消息|话)|有(?:什么|啥|没有)|新的?(?:通知|消息)|给我的|收到的|你(?:再说一|刚才?说|[发说]的)"
+    "|[发写来]一?[个条](?:通知|消息)|再发给?我(?!看)"
+)
+"""What he has got, or a new one."""
+_HE_HAS_SENT_IT = phrase("我(?![们看])|原[话文]")
 _NOT_THAT = phrase("不是[^，。]{1,10}[，。]|别光[^，。]{1,8}[，。]|[^，。]{0,6}不用了?(?=[，。]|$)")
 _IS_OF_ANY = phrase("[通知昨天再发遍请给那条个下周前于]")
 _BY_PLACE = {
@@ -77,7 +83,7 @@ def pointed_at(said: Said, sent: Sequence[Sent], whose: dict[str, frozenset[str]
     """
     words = said.words
     asks, again = _ASKS.search(words) or _HAS_ARRIVED.search(words), _AGAIN.search(words)
-    if len(words) > LONGEST or _IS_NO_ORDER.search(words) or not (asks or again):
+    if len(words) > LONGEST or _IS_NO_ORDER.search(words) or _IS_NOT_HIS.search(words) or not (asks or again):
         return None
     only_asks = asks is not None and not (
         again and again.start() > asks.start() and "看" not in words[again.start() :]
@@ -88,8 +94,11 @@ def pointed_at(said: Said, sent: Sequence[Sent], whose: dict[str, frozenset[str]
     is_called = _CALLS_IT_WORDS.search(words) is not None
     if not is_called and (only_asks or not ((by_words or was_for) and _CALLS_IT_THAT.search(words))):
         return None
-    if said.event() is not None and not by_words and not re.search(_THEN, words):
+    if said.event() is not None and not by_words:
         return None  # that of a meeting
+    is_by_place = any(way.search(words) for way in _BY_PLACE.values())
+    if only_asks and not (by_words or was_for or is_by_place or _HE_HAS_SENT_IT.search(words)):
+        return None
     was_for = was_for or [{TO: PASSED_ON, "names": [one.name]} for one in said.known() if not by_words]
     places = _of_that_day(said, sent)
     fitting = (by_words, [one for one in places if any(_is_for(sent[one], each, whose) for each in was_for)])
