@@ -53,6 +53,7 @@ from bot.language.pruning.midway import its_point
 from bot.language.pruning.row_by_row import row_by_row
 from bot.language.pruning.standing import Read, what_stands
 from bot.language.pruning.struck_through import without_what_is_struck
+from bot.language.pruning.when_made_up import one_make_up
 from bot.language.slots.desk import documents
 from bot.language.slots.fault_sheet import as_a_sheet
 from bot.language.slots.fills import fill
@@ -337,5 +338,5 @@ def weigher(whole: Said) -> Weigh:
 
 def _found(readings: Sequence[Reading], whole: Said) -> Understanding:
     asked = whole.questions[0] if whole.questions else None
-    once = tuple(as_dictated(one, whole.source) for one in each_once(readings))
+    once = tuple(as_dictated(one, whole.source) for one in each_once(one_make_up(readings, whole.source)))
     return Understanding(once or (Reading(Intent.OTHER),), asked)

@@ -1,6 +1,9 @@
 """是保密培训; 党费没问题; 他的假同意了: a word for yes that is said of something that the card does not have [decision 189]."""
 
+import re
+
 from bot.language.intents import Intent, Waiting
+from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -31,9 +34,26 @@ def is_of_something_else(said: Said, waiting: Waiting) -> bool:
     if waiting.question or _TO_THE_CARD.search(said.words):
         return False
     deeds, on_it = {one.intent for one in waiting.readings}, str([one.slots for one in waiting.readings])
+    if _begins_with_another(said, on_it):
+        return True
     others = (words.match(said.words) for words, its in _MATTERS if deeds.isdisjoint(its))
     named = [found["what"] for found in (_IT_IS.fullmatch(said.text), *others) if found]
     is_its_leave = any(one.name in on_it for one in said.known())
     return bool(_TO_COMPARE.fullmatch(said.words)) or any(
         not is_its_leave if one == "假" else one not in on_it for one in named
     )
+
+
+def _begins_with_another(said: Said, on_it: str) -> bool:
+    """孙涛我问过了，让他去吧; not 书记说可以."""
+    first = said.first(NAME) if re.match(NAME, said.text) else None
+    person = first.person if first else None
+    return (
+        person is not None
+        and person.name == first.words
+        and person.name not in on_it
+        and not said.has(_HAS_AGREED)
+    )
+
+
+_HAS_AGREED = phrase(f"^{NAME}(?:同志)?(?:也|已经)*(?:说|看过|核对|同意|点头)")

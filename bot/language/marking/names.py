@@ -43,6 +43,7 @@ _SPACED_OUT = phrase(
 )
 """张 明: in minutes and tables, names of two characters are set as wide as those of three."""
 _TITLE_BESIDE = phrase(rf"({NAME})(?:同志|{_TITLE}|(?:{_COURTESY}))(?![{CJK}]?组)|(?:{_TITLE})({NAME})")
+_AND_IN_THE_SOUTH = phrase(f"(?<={NAME})同(?={NAME})")
 _WITH_HIS_GROUP = phrase(
     f"^((?:请|麻烦|帮我|你){{0,3}}(?:转告|告诉|通知|[跟给]))第?[一二三四五1-5](?:党?小)?组(?:的(?={NAME})|(?={NAME}：))"
 )
@@ -206,7 +207,7 @@ class Directory:
         text = branch.mark_leaders(text, marks) if "组长" in text or "正副" in text else text
         text = branch.mark_groups(text, marks) if "组的" in text else text
         if marks.has(MarkKind.NAME):
-            text = _WITH_HIS_GROUP.sub(r"\1", text)
+            text = _WITH_HIS_GROUP.sub(r"\1", _AND_IN_THE_SOUTH.sub("和", text) if "同" in text else text)
             text = _TITLE_BESIDE.sub(lambda found: _without_his_title(found, marks), text)
         if _SPOKEN_HINT.search(text):
             text = _SPOKEN.sub(lambda found: self._spoken(found, speaker, marks), text)

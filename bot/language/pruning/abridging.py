@@ -93,6 +93,8 @@ def _may_replace(message: Wordy, cut: Cut, anew: Understanding) -> bool:
         return False  # 号是上个月28号挂的 puts no day right
     if cut.moves and _exchanges_two(as_said) and not any(message.turns[1:]):
         return False  # 记错了，王芳到了，没来的是李强: the slip is in the record, and not in the message
+    if cut.moves and not any(message.turns) and _deeds(as_said) == [Intent.MAKE_UP]:
+        return False  # 昨天学的 tells when, and not of which day
     if _deeds(anew):
         is_told_apart = as_said.turned and len(as_said.readings) > len(anew.readings)
         return not is_told_apart and (anew.asked is None or not anew.asked.choices)
