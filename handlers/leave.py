@@ -17,7 +17,7 @@ from bot.conversation.router import Audience, Message, Proposal, Question, Route
 from bot.conversation.slots import day_of, event_of
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.verdicts import other_requests
-from bot.conversation.which_problem import others_named, people_named
+from bot.conversation.which_problem import people_named
 from bot.conversation.which_request import CHOSEN, which_request
 from bot.domain import permissions
 from bot.domain.activity import Event, Leave, Presence, Reason
@@ -183,23 +183,6 @@ def think_again(message: Message, work: Work) -> Reply | Proposal:
         remark = "确认后这条请假重新等您批，会告诉本人。"
         return Proposal("撤销批假", (("原来", undone.name),), message.slots, remark, correctable=False)
     return Reply(f"已撤销{undone.name}，已告诉本人。这条请假还在等您批。", done="已撤销")
-
-
-@routes.on(Intent.NOTIFY, title="催批请假", about="leave")
-def hurry(message: Message, work: Work) -> Reply | Proposal:
-    """老陈怎么还不批，你催一下: once a day the request is put before him again."""
-    is_shown = SHOWN_FIRST in message.slots and not message.confirmed
-    with work.savepoint(keep=not is_shown):
-        done = leave_requests.hurry(work, message.sender, message.at, others_named(message))
-    if done is None:
-        return Reply("您没有等着批的请假。", aside=wording.IN_PRIVATE)
-    approver, told = done
-    if is_shown and told:
-        return Proposal("催批请假", (("提醒", approver.name),), message.slots, correctable=False)
-    again = "已再次提醒" if told else "今天已经提醒过"
-    return Reply(
-        f"{again}{wording.comrade(approver)}批您的请假，批了会告诉您。急的话请直接找他。", aside=_in_private()
-    )
 
 
 # ---------------------------------------------------------------------- reading the slots

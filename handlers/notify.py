@@ -5,7 +5,7 @@ from dataclasses import replace
 from zlib import crc32
 
 from bot import wording
-from bot.affairs import announcements, nudges
+from bot.affairs import announcements, leave_requests, nudges
 from bot.affairs.nudges import Nudge
 from bot.chat import Reply
 from bot.conversation import put_off, which_problem
@@ -28,7 +28,7 @@ from bot.language.context.readdressing import ON_LEAVE
 from bot.language.exactly.addressees import BUT
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.exactly.its_note import only_points
-from bot.language.intents import Intent
+from bot.language.intents import SHOWN_FIRST, Intent
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.deed_cues import DeedCue
@@ -116,6 +116,24 @@ def _as_they_get_it(what: str, found: Sequence[Nudge]) -> str:
     if are_alike or what in ("leaders", "extension", "objection"):
         return "\n".join(f"{name}：{text}。" for name, text in _words(found[:1] if are_alike else found))
     return f"每人收到的，如：{_words(found[:1])[0][1]}。"
+
+
+@routes.on(Intent.NOTIFY, title="催批请假", about="leave")
+def hurry(message: Message, work: Work) -> Reply | Proposal:
+    """老陈怎么还不批，你催一下: once a day the request is put before him again."""
+    is_shown = SHOWN_FIRST in message.slots and not message.confirmed
+    with work.savepoint(keep=not is_shown):
+        done = leave_requests.hurry(work, message.sender, message.at, which_problem.others_named(message))
+    if done is None:
+        return Reply("您没有等着批的请假。", aside=wording.IN_PRIVATE)
+    approver, told = done
+    if is_shown and told:
+        return Proposal("催批请假", (("提醒", approver.name),), message.slots, correctable=False)
+    again = "已再次提醒" if told else "今天已经提醒过"
+    return Reply(
+        f"{again}{wording.comrade(approver)}批您的请假，批了会告诉您。急的话请直接找他。",
+        aside=wording.IN_PRIVATE,
+    )
 
 
 def _matter(message: Message, what: str, first: Nudge) -> str:

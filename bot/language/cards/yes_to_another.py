@@ -47,7 +47,9 @@ def is_of_something_else(said: Said, waiting: Waiting) -> bool:
 def _begins_with_another(said: Said, on_it: str) -> bool:
     """孙涛我问过了，让他去吧; not 书记说可以."""
     first = said.first(NAME) if re.match(NAME, said.text) else None
-    person = first.person if first else None
+    if first is None:
+        return False
+    person = first.person
     return (
         person is not None
         and person.name == first.words

@@ -26,6 +26,8 @@ _ANY_PROBLEM = phrase("号问题|整改|验收|延期|销号")
 
 _TELLS_OF_A_PROBLEM = phrase(f"{_ANY_PROBLEM.pattern}|签收")
 
+_TELLS_OF_A_MEETING = phrase("没开(?:小?组?会|党课)")
+_OF_A_PAPER = phrase("照片|总结|笔记|台账|报告|名册")
 _OF_A_LEAVE = phrase("(?<![放休寒暑])假(?![如期])")
 _ITS_TEXT = phrase("^[^\n]*?\\d+号“([^”]+)”")
 _ON_ITS_DAY = phrase(f"(?m)^({DAY})[^\n]*?({EVENT})")
@@ -99,6 +101,8 @@ def _if_it_goes_on(word: WordToOne, name: str, kind: _Kind, *, is_last: bool) ->
         or _ANY_MATTER.search(told)
         or (kind in (_DUES, _LEAVE, _MEETING) and _TELLS_OF_A_PROBLEM.search("，".join(word.story)))
         or kind.named.search(told)
+        or (kind is not _MEETING and _TELLS_OF_A_MEETING.search("，".join(word.story)))
+        or (kind is _LEAVE and _OF_A_PAPER.search(told))
     ):
         return None
     is_sure = word.only_urges or _POINTS_AT_IT.search(told)
