@@ -84,6 +84,10 @@ _TO_MAKE_IT_UP = phrase(
 """The second half is no make-up of his own, nor of theirs."""
 
 
+_TO_SIGN = phrase("(?<![不别])(?<!不用)催(?![过了我])[^。]{0,14}签收[吧啊。]*$")
+"""孟庆山那边催他签收: it is not the speaker who signs."""
+
+
 def _is_a_deed(one: Reading) -> bool:
     return one.intent in WRITES and one.intent is not Intent.NOTIFY
 
@@ -118,6 +122,14 @@ def urged_at_last(said: Said, understanding: Understanding) -> Understanding | N
             if names
             else None
         )
+    if (
+        said.speaker.roles
+        and said.has(_TO_SIGN)
+        and any(one.intent is Intent.ACKNOWLEDGE_ITEM for one in understanding.readings)
+    ):
+        theirs = dict.fromkeys([*branches_named(said), *(one.branch for one in said.known())])
+        each = tuple(reading(Intent.NOTIFY, what="item", branch=one) for one in theirs)
+        return Understanding(each) if each else None
     told = [one.intent for one in understanding.readings] == [Intent.LOG_TALK, Intent.NOTIFY]
     if told and _WHAT_WAS_SAID_TO_HIM.search(said.words):
         return replace(understanding, readings=understanding.readings[:1])

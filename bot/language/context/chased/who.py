@@ -34,7 +34,7 @@ _A_GROUP = "(?:第?[一二三四五六1-6]|我们|咱们?|本)党?小?组[里的
 _DUTIES = "|".join((*_OF_MEMBERS.values(), *_OF_BRANCHES.values(), EVENT))
 _A_WORD = f"(?>{_DUTIES}|缺口|{_LACKS}|(?:{DAY}|{PERIOD})的?|{_HOW_IT_STANDS})"
 _CALLED = phrase(
-    f"(?:所有|凡是|那些|{_A_GROUP})?(?P<owed>(?:{_A_WORD}){{1,9}})(?:的{_SO_MANY}(?:{_THEY})?|{_THEY})(?!话|时候)"
+    f"(?:所有|凡是|那些|{_A_GROUP})?(?P<owed>(?:{_A_WORD}){{1,9}})(?:的{_SO_MANY}(?:{_THEY})?|{_SO_MANY}{_THEY})(?!话|时候)"
 )
 _IS_LACKING = phrase(_LACKS)
 _IS_OVERDUE = phrase("[逾超过]了?期")
