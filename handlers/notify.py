@@ -104,6 +104,7 @@ def _notify(message: Message, work: Work) -> Reply | Proposal | Question:
         ("名单", f"{names}{more}"),
         *([("期限", f"{wording.day(until)}前")] if until else []),
         *([("附言", note)] if note else []),
+        *([("发送时间", wording.moment(put_off.goes_at(message)))] if note and not at_once(message) else []),
     )
     slots = {**message.slots, "what": what, "names": [one.person.name for one in found]}
     words = [_as_they_get_it(what, found), *(put_off.remarks(message, note) if note else ())]

@@ -11,8 +11,8 @@ from bot.conversation import namesakes, put_off
 from bot.conversation.behind import these
 from bot.conversation.router import Message, Proposal
 from bot.conversation.slots import day_of
-from bot.conversation.who_owes import posts_told
-from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office, Person
+from bot.conversation.who_owes import BY_THEIR_OFFICE, posts_told
+from bot.domain.people import OFFICE_NAMES, Office, Person
 from bot.language.exactly.addressees import BUT, MEMBERS, THE_SAME, circles_of, is_to_nobody_yet
 from bot.language.exactly.addressing import INSPECTORS, PASSED_ON, TO
 from bot.language.exactly.put_off import misread_then
@@ -174,7 +174,7 @@ def _addressed(circle: Message, work: Work) -> list[Person]:
             work, circle.house, circle.sender, slots[WHO], day_of(circle, ON) or today
         )
         return [one for one in those if slots.get("group") in (None, one.group)]
-    offices = {"committee": COMMITTEE_OFFICES, "leaders": {Office.GROUP_LEADER}}.get(slots[TO])
+    offices = BY_THEIR_OFFICE.get(slots[TO])
     return [
         one
         for one in circle.roster.members(circle.sender.branch, today)

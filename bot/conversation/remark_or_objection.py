@@ -5,6 +5,7 @@ from functools import partial
 
 from bot.chat import Reply
 from bot.conversation import waiting
+from bot.conversation.alarms import FORGET
 from bot.conversation.card_on_trial import CardOnTrial
 from bot.conversation.handling import Unwanted
 from bot.conversation.second_try import SecondTry, Tried
@@ -12,6 +13,7 @@ from bot.conversation.yes_by_name import YES
 from bot.language.cards import behind_a_yes, objections
 from bot.language.cards.called_wrong import how_it_should_be
 from bot.language.cards.leaves_it import HARDLY, NOT_AT_ALL, SURELY
+from bot.language.cards.plain_yes import is_a_yes_to_this_card
 from bot.language.context import how_it_went
 from bot.language.intents import Intent
 from bot.language.slots.nudging import WORDS
@@ -26,6 +28,10 @@ def second_tries(card: CardOnTrial | None) -> list[SecondTry]:
     yes, rest = behind_a_yes.yes_and_rest(clean(card.message.text)) if card is not None else ("", "")
     if card is None or not rest:
         return []
+    if card.shown.readings[0].slots.get("what") == FORGET and is_a_yes_to_this_card(
+        card.marked(card.message.text), card.shown
+    ):
+        return []  # 对，取消吧
     agreed = card.as_a_yes(yes) if yes else None
     if agreed is not None and (question := how_it_should_be(rest)):
         asks = Reply(waiting.asks_how(card.card, question))

@@ -3,16 +3,14 @@
 from collections.abc import Sequence
 
 from bot.conversation.router import Message
-from bot.conversation.who_owes import WHO_OWES
-from bot.domain.people import COMMITTEE_OFFICES, Office, Person
+from bot.conversation.who_owes import BY_THEIR_OFFICE, WHO_OWES
+from bot.domain.people import Person
 from bot.language.context.readdressing import another_note, narrowed_to, one_more_sentence
 from bot.language.exactly.addressing import TO
 from bot.language.exactly.signing import MAY_SIGN, is_for_the_one_named, signed_in
 from bot.language.intents import Intent, Reading, Slots
 from bot.language.marking.said import Said, reading
 from bot.language.slots.nudging import ONLY, WORDS
-
-_OFFICES = {"committee": COMMITTEE_OFFICES, "leaders": {Office.GROUP_LEADER}}
 
 
 def is_a_reminder(card: Reading) -> bool:
@@ -52,5 +50,5 @@ def _is_in(person: Person, circle: Slots) -> bool:
         person.name in circle.get("names", ())
         or person.branch in circle.get(ONLY, ())
         or person.group == circle.get("group", 0)
-        or not person.offices.isdisjoint(_OFFICES.get(circle.get(TO, ""), ()))
+        or not person.offices.isdisjoint(BY_THEIR_OFFICE.get(circle.get(TO, ""), ()))
     )

@@ -10,7 +10,7 @@ from bot.conversation.handling import together
 from bot.conversation.own_words import FIRST_SENT
 from bot.conversation.router import Message
 from bot.conversation.second_try import Instead, Rather, Tried
-from bot.domain.people import COMMITTEE_OFFICES, Office
+from bot.conversation.who_owes import BY_THEIR_OFFICE
 from bot.language.context import how_it_went
 from bot.language.context.sent_before import MAY_POINT, Sent, WordsMeant, asks_whether_it_arrived, pointed_at
 from bot.language.exactly.addressees import THE_SAME, to_these
@@ -51,10 +51,12 @@ def _how_it_fared(meant: Promised, usual: Tried) -> Instead | None:
 def _circles(message: Message) -> dict[str, frozenset[str]]:
     by = message.sender
     others = [one for one in message.roster.members(by.branch, message.today) if one != by]
-    offices = {"committee": COMMITTEE_OFFICES, "leaders": {Office.GROUP_LEADER}}
     return {
         "all": frozenset(one.name for one in others),
-        **{to: frozenset(one.name for one in others if one.offices & those) for to, those in offices.items()},
+        **{
+            to: frozenset(one.name for one in others if one.offices & those)
+            for to, those in BY_THEIR_OFFICE.items()
+        },
     }
 
 

@@ -15,7 +15,7 @@ from bot.conversation.spoken_of import naming, shown_last
 from bot.domain import permissions
 from bot.domain.measures import yearly_meeting
 from bot.domain.measures.outcome import periods
-from bot.domain.people import Office
+from bot.domain.people import COMMITTEE_OFFICES, Office
 from bot.domain.refusal import Refusal
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -43,6 +43,8 @@ WHO_OWES = {
     "hours": "学时不够的",
     "volunteering": "志愿服务次数不够的",
 }
+BY_THEIR_OFFICE = {"committee": COMMITTEE_OFFICES, "leaders": frozenset({Office.GROUP_LEADER})}
+"""The circles of a branch that are called so."""
 UNSIGNED = "unsigned"
 """The slot that leaves out who has signed for his problems."""
 _OF_THE_YEAR = ("talk", "hours", "volunteering")

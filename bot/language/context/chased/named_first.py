@@ -8,6 +8,7 @@ from bot.language.context.chased.wish import SHORTEST, is_beside_the_matter, tho
 from bot.language.marking.marks import ITEM, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.text.secrecy import without_numbers
 
 _SO_MANY = "[两二三四五几](?:个人?|位|人|名)|[俩仨]人?"
 _THEM = f"(?>[他她](?:们(?:{_SO_MANY})?|[俩两二]人?)|(?:[这那]|以上|上述)(?:{_SO_MANY}|些人)|[两二三四](?:位|人|个人))(?:同志|书记|组长|本人|年轻人)?都?"
@@ -64,7 +65,7 @@ def word_to_them(said: Said) -> ToThem | None:
     if (found["urges"] or (found["has"] and wish)) and not _IS_NO_REQUEST.search(wish):
         wish = f"请{wish or '抓紧'}"
     words = said.marks.plain("，".join(filter(None, [*_as_told_to_them(story), wish])))
-    return ToThem(names, story.words, words) if len(words) >= SHORTEST else None
+    return ToThem(names, story.words, without_numbers(words)) if len(words) >= SHORTEST else None
 
 
 def _as_told_to_them(story: Said) -> list[str]:

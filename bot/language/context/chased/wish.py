@@ -8,6 +8,7 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.text.secrecy import without_numbers
 
 SHORTEST = 3
 THEM = "(?:他们|她们|[他她]俩?|[这那](?:些|[几两三]?[个位家])(?:支部|人|同志)?|其(?![他它余实])|本人)(?:的?书记|支部)?"
@@ -63,7 +64,7 @@ def wish_in(said: Said, before: Sequence[str], behind: Sequence[str]) -> WantedO
         if len(said.marks.plain(one)) >= SHORTEST
         and (one not in urging or (not until and BY_A_DAY.search(one)))
     ]
-    return WantedOfThem(_TO_THEM.sub("您", said.marks.plain("，".join(told))), until)
+    return WantedOfThem(without_numbers(_TO_THEM.sub("您", said.marks.plain("，".join(told)))), until)
 
 
 def those_for_them(said: Said, behind: Sequence[str]) -> list[str]:

@@ -37,7 +37,7 @@ _WANTS_ANOTHER = phrase(f"(?<!会){REMIND_ME}|以后|[都再]别|所有|天天|�
 _REPLACES = phrase("换|改[成为]")
 _IS_OF_OURS = phrase(f"{EVENT}|{ITEM}|^会|的会|假|签到|整改|问题|登记(?![表簿])|通知|转告")
 _ASKS = phrase("几点|哪|什么|啥时|怎么|[了过][吗没]|有没有|是不是|还[有在]吗")
-_IS_A_DEED = phrase("请个?假|销假|签个?到|转告|(?<![到的])通知|告诉")
+_IS_A_DEED = phrase("另外|顺便|自学|补完了|谈了|请个?假|销假|签个?到|转告|(?<![到的])通知|告诉")
 
 
 class ReminderChange(NamedTuple):
