@@ -29,7 +29,7 @@ def second_tries(card: CardOnTrial | None) -> list[SecondTry]:
     if card is None or not rest:
         return []
     if card.shown.readings[0].slots.get("what") == FORGET and is_a_yes_to_this_card(
-        card.marked(card.message.text), card.shown
+        card.marked(card.message.text), waiting.waits(card.card)
     ):
         return []  # 对，取消吧
     agreed = card.as_a_yes(yes) if yes else None
