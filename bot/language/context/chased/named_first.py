@@ -97,9 +97,7 @@ _ANSWER_FOR_IT = phrase("负责|交给|分给")
 
 
 def is_of_our_reminder(story: str, what: str) -> bool:
-    return what not in ("make_up", "check_in") and bool(
-        _OF_OUR_REMINDERS.get(what, MAY_BE_THEM).search(story)
-    )
+    return what in _OF_OUR_REMINDERS and _OF_OUR_REMINDERS[what].search(story) is not None
 
 
 def answer_for_it(story: str) -> bool:

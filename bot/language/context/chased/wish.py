@@ -4,6 +4,8 @@ from collections.abc import Sequence
 from datetime import date
 from typing import NamedTuple
 
+from bot.domain.activity import Reason
+from bot.language.marking import away
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, PART, PERIOD, TIME
 from bot.language.marking.said import Said
@@ -99,7 +101,8 @@ def _is_for_them(clause: Said) -> bool:
 
 
 def _is_for_us(clause: Said) -> bool:
-    return clause.has(_IS_FOR_US) or clause.has(_OF_SOMEBODY)
+    is_of_his_illness = clause.first(NAME) is not None and away.reason(clause.words) is Reason.ILLNESS
+    return clause.has(_IS_FOR_US) or clause.has(_OF_SOMEBODY) or is_of_his_illness
 
 
 def _as_said_to_them(clause: str) -> str:
