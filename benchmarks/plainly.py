@@ -113,6 +113,17 @@ class Talk(NamedTuple):
     answer: str
 
 
+class Turn(NamedTuple):
+    """Of the last message: what it has written `at_once`, and whether a card waits then; the rest is once that has its yes."""
+
+    answers: list[str]
+    at_once: Rows
+    card_waits: bool
+    written: Rows
+    sent: dict[str, str]
+    kept: list[str]
+
+
 class Chat:
     """The whole program within one transaction."""
 
@@ -214,6 +225,31 @@ class Court:
             found = Talk(self._rows() - self._before, "\n".join(self._agendas() - before), answer.text)
         self._work.at = began
         return found
+
+    def last_turn(self, name: str, messages: Sequence[str], later: timedelta = timedelta()) -> Turn:
+        work, began, roster = self._work, self._work.at, self._work.people.roster()
+        with work.savepoint(keep=False):
+            work.at += later
+            answers = [self._says(name, one) for one in messages[:-1]]
+            rows, words, keys = (
+                self._rows(),
+                self._free_words(),
+                {one.key for one in work.promises.under("", began)},
+            )
+            answers.append(self._says(name, messages[-1]))
+            at_once = self._rows() - rows
+            waits = work.pending.get(str(Address(COURT.home, roster.named(name)[0].account)))
+            if _is_a_card(answers[-1]):
+                self._says(name, YES)
+            promised = (one for one in work.promises.under("", began) if one.key not in keys)
+            sent = {to.name: one.reply.text for one in promised if (to := roster.person(one.to.user))}
+            written, kept = self._rows() - rows, list(self._free_words() - words)
+        work.at = began
+        return Turn([one.text for one in answers], at_once, bool(waits and waits.shown), written, sent, kept)
+
+    def branch_of(self, name: str) -> set[str]:
+        roster = self._work.people.roster()
+        return {one.name for one in roster.members(roster.named(name)[0].branch, self._work.today)}
 
     def _agendas(self) -> Counter[str]:
         rows = self._work.connection.execute(sql(_AGENDAS))
