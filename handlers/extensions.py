@@ -51,7 +51,8 @@ def extend(message: Message, work: Work) -> Reply | Proposal | Question:
     reason = str(message.slots.get("note", before.note if before is not None else ""))
     if before is not None and (before.until, before.note) == (until, reason):
         return Reply(_asked_for(message, case, until))
-    at_once = meant.certain and (before is None or message.confirmed)
+    is_plain = meant.certain and not which_problem.is_guessed(message)
+    at_once = is_plain and (before is None or message.confirmed)
     with work.savepoint(keep=at_once):  # what will be refused gets no card
         extensions.ask(work, message.house, message.sender, case, until, reason, message.at)
     if at_once:

@@ -41,8 +41,10 @@ from bot.language.marking.marks import DAY
 from bot.language.marking.said import Said, reading
 from bot.language.pruning.one_by_one import STEPS
 from bot.language.slots import places
+from bot.language.slots.nudging import WORDS
 from bot.language.slots.rectification import more_workdays
 from bot.language.slots.telling import quietly
+from bot.language.text.misunderstanding import without_talk_of_a_slip
 from bot.language.text.normalise import clean
 
 _MORE_TIME = ("延期", "申请延期", "要延期", "延一下")
@@ -78,6 +80,24 @@ def _whose_meeting(message: Message) -> int | None:
 
 
 def as_it_is_meant(message: Message) -> Message:
+    return _without_talk_of_a_slip(_with_its_own_slots(message))
+
+
+def _without_talk_of_a_slip(message: Message) -> Message:
+    """Not of words that he has seen on a card."""
+    slot = next((one for one in (WORDS, "note") if isinstance(message.slots.get(one), str)), None)
+    if slot is None or message.confirmed or message.tap is not None:
+        return message
+    words = without_talk_of_a_slip(message.slots[slot], clean(message.text), go_out=slot == WORDS)
+    rest = {name: one for name, one in message.slots.items() if name != slot}
+    return (
+        replace(message, slots={**rest, slot: words} if words else rest)
+        if words or slot != WORDS
+        else message
+    )
+
+
+def _with_its_own_slots(message: Message) -> Message:
     """1号难以通过, read as a yes: the no is shown. And a room goes by its name."""
     if not message.confirmed and (unannounced := quietly(clean(message.text), message.reading)):
         message = replace(message, slots=unannounced.slots)
