@@ -20,6 +20,7 @@ from bot.conversation.settled import agreed_to, is_as_before, what_comes_of_it
 from bot.conversation.spoken_of import shown_before_the_notice, shown_last
 from bot.domain.refusal import Refusal
 from bot.language.cards.and_more import AndMore, cuts, has_more_to_settle, is_right_and_no_more, yes_first
+from bot.language.cards.come_back import is_of_the_answer
 from bot.language.cards.no_yes import holds_back
 from bot.language.cards.plain_yes import has_second_thoughts
 from bot.language.cards.reservations import (
@@ -96,6 +97,12 @@ class InARow:
             clean(self.message.text), waiting.waits(self.pending)
         )
         yes = yes_first(self.message.text) if may_be_one else None
+        if (
+            yes is not None
+            and is_of_the_answer(yes.rest)
+            and not replies.proposes(shown_last(self.message, self.work))
+        ):
+            return None
         if yes is not None and yes.turns and not yes.firm and self._takes_back_out_of_sight():
             return self.goes_on(yes.rest)
         if yes is not None and yes.firm and (but_one := self._all_but_one(yes.rest)):

@@ -6,6 +6,7 @@
 from bot.conversation import last_question, waiting
 from bot.conversation.own_record import last_own
 from bot.conversation.router import Message
+from bot.language.cards.come_back import is_of_the_answer
 from bot.language.cards.points_back import only_asked_about, points_back
 from bot.language.context import replies
 from bot.language.context.known_words.undoing import says_more_than_undo
@@ -39,7 +40,7 @@ def is_no_yes_to_it(message: Message, card: Pending, settled: Settled, work: Wor
     if points_back(message.reader.marked(message.text, message.sender, message.at), waits, card.shown):
         return False
     is_weighty = has_gone_on(message, card, work) or waits.readings[0].intent in _CALL_OFF
-    return is_weighty or message.intent is not Intent.CONFIRM
+    return is_weighty or message.intent is not Intent.CONFIRM or is_of_the_answer(message.text)
 
 
 def may_put_right_a_later_deed(message: Message, card: Pending, settled: Settled, work: Work) -> bool:
