@@ -1,6 +1,8 @@
 """我们组都有谁, 组织委员是哪位, 怎么应到是17: what the roster knows, for those who may [privacy 1]."""
 
+from calendar import monthrange
 from collections.abc import Sequence
+from datetime import date
 
 from bot import wording
 from bot.chat import Reply
@@ -65,6 +67,39 @@ def no_such_branch(message: Message, work: Work) -> Reply:
     return Reply(
         f"名册里的{len(message.roster.branches)}个支部中没有“{message.slots['called']}”，请核对后再说一遍。"
     )
+
+
+@routes.on(Intent.WHOAMI, title="预备期什么时候满", reads=True, about="probation_ends", in_group=IN_PRIVATE)
+def probation_ends(message: Message, work: Work) -> Reply:
+    """A year after the day that the roster has for his joining; whether he has been confirmed is for the roster to say."""
+    del work
+    by, today = message.sender, message.today
+    members = (one for one in message.roster.people if one.branch_on(today) is not None)
+    people = [
+        one
+        for one in members
+        if one.status is not Status.FULL and permissions.may_read_records(by, one, today)
+    ]
+    if not people:
+        return Reply("您能查的同志里，名册上没有预备党员。")
+    people.sort(key=lambda one: one.joined_party_on or date.max)
+    lines = (f"{one.branch} {one.name}：{_probation_ends(one)}" for one in people)
+    return Reply(
+        "\n".join(
+            [
+                f"名册上的预备党员{len(people)}人：",
+                *lines,
+                "预备期一年，按名册的入党日期算；有延长的以支部决议为准。",
+            ]
+        )
+    )
+
+
+def _probation_ends(person: Person) -> str:
+    joined = person.joined_party_on
+    if joined is None:
+        return "名册里没有入党日期"
+    return f"{joined.year + 1}年{joined.month}月{min(joined.day, monthrange(joined.year + 1, joined.month)[1])}日期满"
 
 
 @routes.on(Intent.WHOAMI, title="预备党员有谁", reads=True, about="probationary", in_group=IN_PRIVATE)

@@ -27,7 +27,7 @@ def log_talk(message: Message, work: Work) -> Reply | Proposal:
     if SHOWN_FIRST in message.slots and not message.confirmed:
         facts = (("时间", wording.day_of_week(on)), ("谈话对象", wording.listed(partners)))
         note = (
-            f"确认后代替{wording.day(was_on)}的登记。"
+            f"确认后代替{wording.day(was_on)}与{wording.listed(partners)}的登记。"
             if was_on
             else in_its_place(before, work, message.sender.account)
         )

@@ -5,6 +5,7 @@ from dataclasses import replace
 from bot.chat import Reply
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
+from bot.language.context.on_his_behalf import is_plainly_his_own
 from bot.language.context.told_of_another import (
     FOR_ONESELF,
     PRONOUNS,
@@ -18,6 +19,7 @@ from bot.store.work import Work
 
 BARE = 3
 """签到: so few characters name nobody."""
+_OF_STUDY = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY, Intent.MAKE_UP})
 _WHAT_TO_DO = {
     Intent.CHECK_IN: "没有签到：您说的是别的同志。请本人说一声，或由书记、支委、组长带上全名登记。",
     Intent.LOG_STUDY: "没有登记：您说的是别的同志。自己的学习请本人跟我说一声。",
@@ -39,7 +41,8 @@ def for_whom_it_is_told(message: Message, work: Work) -> Message | Reply:
     said = message.reader.marked(message.text, by, message.at)
     others = [_or_who_was_shown(message, one, work) for one in told_of(said, message.intent, around)]
     if not others:
-        is_in_doubt = message.intent in WRITES and may_be_of_either(said)
+        names_another = message.intent in _OF_STUDY and said.known() and not is_plainly_his_own(said)
+        is_in_doubt = names_another or (message.intent in WRITES and may_be_of_either(said))
         return replace(message, slots={**message.slots, SHOWN_FIRST: True}) if is_in_doubt else message
     names = [one.person.name for one in others if one.person and one.person.branch == by.branch]
     is_over = message.intent is Intent.CHECK_IN and message.slots.get("date", "~") < str(message.today)

@@ -97,6 +97,11 @@ def put_off_until(message: Message, deed: str) -> Reply:
     return Reply(f"到时再{deed}。发送时间：{when}。不发了请说“取消这条通知”。", done="已定好")
 
 
+def who_gets(message: Message, notice: Slots, work: Work) -> list[Person]:
+    meant, _ = _all_who_get_it(replace(message, slots=notice), work, circles_of(notice))
+    return [one.person for one in meant]
+
+
 def _all_who_get_it(message: Message, work: Work, circles: Sequence[Slots]) -> tuple[list[Nudge], list[str]]:
     """Each once, and what the circles that bring somebody are called."""
     meant: dict[Person, Nudge] = {}

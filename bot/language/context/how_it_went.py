@@ -125,6 +125,62 @@ def studies_and_talks_logged(shown: str) -> int:
     return sum(one.startswith("已登记谈心谈话") or ("已登记：" in one and "自学" in one) for one in receipt)
 
 
+_OF_TALKS = phrase("(?:^|[。\n】])(?:已登记)?谈心谈话：")
+
+
+def is_of_talks(shown: str) -> bool:
+    """Their card, or their receipt."""
+    return _OF_TALKS.search(shown) is not None
+
+
+_LOGGED_FOR_HIM = phrase("同志，(?:[0-9:]{5}签到成功|已登记(?:补学)?：)")
+_OF_HIS_OWN_RECORD = phrase(
+    "您[^。]{0,18}(?:登记是|请了假|请假或缺席|要补|已于|的记录)|没有给您签到|^不用补|^[0-9月日]{4,6}周五学习(?:请假)?[（：]"
+)
+
+
+def has_logged_it_for(name: str, shown: str) -> bool:
+    """A check-in, a study or a make-up."""
+    return shown.startswith(name) and _LOGGED_FOR_HIM.match(shown, len(name)) is not None
+
+
+_NOT_THE_MAKE_UP = phrase("）自学，|^没有找到[^。]{4,12}集中学习")
+
+
+def has_mistaken_the_making_up(shown: str) -> bool:
+    return _NOT_THE_MAKE_UP.search(shown) is not None
+
+
+_ANOTHER_STEP = phrase("已提交|】提交整改|\n提交整改|转告.{2,4}：内容|延期至.*\n.*延期至(?!.*编号)")
+
+
+def has_another_step(shown: str) -> bool:
+    """Than one request for more time."""
+    return len(set(shown.splitlines())) > 1 and _ANOTHER_STEP.search(shown) is not None
+
+
+def day_without_his_mark(shown: str) -> str:
+    day, has_none, _ = shown.partition("没有您的签到")
+    return day if has_none and "\n" not in day else ""
+
+
+def makes_up(shown: str) -> bool:
+    return "登记补学" in shown
+
+
+def lists_only_overdue_ones(shown: str) -> bool:
+    lines = [one for one in shown.splitlines() if "到期" in one]
+    return shown.startswith("各支部整改") and bool(lines) and all("已逾期" in one for one in lines)
+
+
+def leaves_it_to_him(shown: str) -> bool:
+    return shown.startswith("没有登记") and "请本人说一声" in shown
+
+
+def is_of_his_own_record(shown: str) -> bool:
+    return _OF_HIS_OWN_RECORD.search(shown) is not None
+
+
 def has_logged_own_study(shown: str) -> bool:
     return "自学" in shown
 
