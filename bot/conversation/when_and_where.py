@@ -12,7 +12,7 @@ from bot.conversation.router import Message
 from bot.conversation.second_try import Instead, Rather, Tried
 from bot.conversation.settled import agreed_to
 from bot.domain.activity import Activity
-from bot.language.context import when_and_where
+from bot.language.context import replies, when_and_where
 from bot.language.context.when_and_where import ToBeFilledIn
 from bot.language.exactly.addressing import ALL, PASSED_ON, TO
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
@@ -91,7 +91,8 @@ def _on_its_card(
 
 def _with_its_yes(message: Message, plan: Pending, work: Work, usual: Tried) -> Instead | None:
     """可以，顺便通知大家，不得无故缺席: by themselves these words would not say of what."""
-    if not usual.wrote or len(usual.waits) != 1 or usual.waits[0].slots.get(TO) != ALL:
+    is_agreed_to = usual.wrote and replies.has_planned(usual.reply.text)
+    if not is_agreed_to or len(usual.waits) != 1 or usual.waits[0].slots.get(TO) != ALL:
         return None
     words, (planned,) = usual.waits[0].slots.get(WORDS, ""), waiting.waits(plan).readings
     if not when_and_where.are_of_a_meeting_unnamed(message.reader.marked(words, message.sender, message.at)):
