@@ -43,6 +43,10 @@ _LEAVES_THE_ANSWER = phrase("再[说弄议看]|回头|不管|另说|知道了|�
 _MAY_CHANGE_IT = phrase(
     "(?<!整)改|[换漏删撤但]|加[上个一](?!刚)|去掉|取消|作废|算了|没说|[甭莫]|不[对过是]|错了|除了|其实|等[等一我会]|先[不别](?!管)|[如要][果是]|的话|[吗么？]|[别不][用要]?[发记登报]|还[没差]|(?<!不)[少多][了一两]|顺便|另外"
 )
+_IS_NO_ORDER_TO_US = phrase(
+    "(?<![给帮替])我(?!同意|那)|[给帮替]我[吧啊哈]?$|^(?!.*(?:把|[给帮替]我|可以|就行|好了)).*了$"
+)
+"""我发吧, 发给我, 记上了"""
 _A_VALUE = phrase(f"{NAME}|{DAY}|{TIME}|{LENGTH}|{BRANCH}|{ITEM}|{EVENT}|{PERIOD}")
 
 
@@ -55,6 +59,7 @@ def agrees(said: Said, card: Shown, *, after_a_rule: bool) -> bool:
         or len(said.words) > LONGEST
         or said.has(_MAY_CHANGE_IT)
         or not _ORDERS[kind].search(last)
+        or _IS_NO_ORDER_TO_US.search(last)
     ):
         return False
     of_it = [one for one in before if not _LEAVES_THE_ANSWER.search(one)]

@@ -6,6 +6,11 @@ from bot.language.phrase import phrase
 
 LONGEST = 90
 _TELLS = "说|讲|请|[问言]|知会|吱|吭|报备|交代|打?[过个声]?招呼"
+_WAS_AWAY = phrase(
+    "[没未不冇]有?能?用?(?:[来到在去]|参加|过来|进来|出现|露|见|赶)|[来到去][不唔][了到成]|别参加|少[了个一]|漏|[走溜翘蹽梭颠跑旷]"
+    "|出差|外[出地]|下乡|[派支]出?去|值班|开庭|歇|休[息年假]|放假|失联|联系不上|关机|睡过|忘了来"
+)
+"""是我让李娜做的记录 and 李强忘了带笔记本 are of somebody who was there."""
 _IS_DENIED = phrase("(?:不是|不算|可不是|没有?)(?:溜号|旷|无故|翘|擅自)")
 _IS_NOT_EXCUSED = phrase(
     f"(?:[没未不冇]有?|莫得)(?:[跟和同给向][^，。]{{1,3}}?|提前|事先)?(?:{_TELLS}|出声|批|准|同意|认|得行|答应|回(?![来家去])|接|听)(?![了不]?[来能去])"
@@ -28,6 +33,8 @@ _IS_SAID_OUTRIGHT = phrase("缺席|全勤|(?<![没未不])(?<!没有)(?<!没跟�
 def was_excused(said: Said) -> bool | None:
     """None where it is not told, or he uses the very word."""
     if len(said.words) > LONGEST or said.has(_IS_SOMETHING_ELSE) or said.has(_IS_SAID_OUTRIGHT):
+        return None
+    if not said.has(_WAS_AWAY):
         return None
     text = _IS_DENIED.sub("", said.text)
     is_not, is_so = _IS_NOT_EXCUSED.search(text), _IS_EXCUSED.search(_IS_NOT_EXCUSED.sub("，", text))
